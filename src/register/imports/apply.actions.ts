@@ -20,7 +20,7 @@ import { takePlan } from './batches/kept-plan.actions.ts';
 import { analyzeActors, analyzeFilledTables } from './batches/statistics.actions.ts';
 import { readStoredRows } from './batches/stored-rows.actions.ts';
 import { writePlan } from './batches/write-plan.actions.ts';
-import { confirmedDues, type DuesRefusal, storeDues } from './dues/actions.ts';
+import { confirmedDues, type DuesConfirmation, type DuesRefusal, storeDues } from './dues/actions.ts';
 import { storeKeptApart } from './identity/kept-apart.actions.ts';
 import { createOwn } from './own.actions.ts';
 import { type ImportPlan, planOfImport } from './plan.queries.ts';
@@ -41,8 +41,7 @@ export interface Confirmation extends Ticked {
   readonly id: string;
   /** The fingerprint of the difference that the person read. */
   readonly difference: string;
-  /** The same for its memberships. */
-  readonly duesSeen?: string;
+  readonly dues?: DuesConfirmation;
   readonly once: string;
 }
 
@@ -74,7 +73,7 @@ export async function applyImport(
       const judged = await judgedAgain({ ...ctx, db: tx }, held, given, acting.id);
       if (!judged.ok) return judged;
       const { plan, shown } = judged.value;
-      const confirmed = { shown: shown.rows, ticked: plan.rows, seen: given.duesSeen };
+      const confirmed = { shown: shown.rows, ticked: plan.rows, ...given.dues };
       const dues = await confirmedDues(tx, { ctx, viewer }, held, confirmed);
       if (!dues.ok) return dues;
       const duesCount = dues.value?.items.length ?? 0;

@@ -22,6 +22,7 @@ import { draftChoices } from './choices.queries.ts';
 import { nameInRow } from './detail.component.tsx';
 import { type DuesPlan, hasDues } from './dues/actions.ts';
 import { duesWords } from './dues/messages.ts';
+import { confirmedDuesQuestions, sentDues } from './dues/questions.page.ts';
 import { withEffects } from './identity/effects.queries.ts';
 import { type RowPairs, rowPairs } from './identity/pairs.queries.ts';
 import { doubtQuestions, linesWithReasons, matchQuestions } from './identity/questions.page.ts';
@@ -155,15 +156,13 @@ export const confirmForm = declareForm({
     const { content, dues } = preview;
     return {
       path: `${importsPath}/${id}/application`,
-      hidden: {
-        ...progressField,
-        difference: judged?.difference ?? '',
-        asksNames: 'yes',
-        ...(dues && { duesSeen: planHash(dues) }),
-      },
+      hidden: { ...progressField, difference: judged?.difference ?? '', asksNames: 'yes' },
+      // Not among `hidden`, which must be the same when the form comes back with its ticks.
+      values: { duesSeen: dues ? planHash(dues) : '' },
       data: { import: 'preview' },
       intro: content?.summary,
       questions: [
+        ...(hasDues(preview.draft) ? confirmedDuesQuestions(visit) : []),
         ...doubtQuestions(preview.doubtful, lang),
         ...matchQuestions(preview.matched, lang),
         ...foldedIfMany(whichQuestions(visit, preview), summaryWords.whichTitle[lang]),
@@ -182,7 +181,7 @@ export const confirmForm = declareForm({
     const { id } = draft;
     const lines = (name: string): Set<number> =>
       new Set(form.all(name).map(Number).filter(Number.isSafeInteger));
-    const [difference, duesSeen] = [form.text('difference'), form.text('duesSeen')];
+    const difference = form.text('difference');
     const which = new Map(
       asked.map(({ line }) => [line, form.text(`which-${line}`)] as const).filter(([, slug]) => slug),
     );
@@ -198,7 +197,8 @@ export const confirmForm = declareForm({
     const path = `${importsPath}/${id}`;
     redirectProgramsTo(visit, path);
     await takeImportTurn(visit, draft);
-    const done = await applyImport(ctx, viewer, { id, difference, duesSeen, ...ticked, once });
+    const dues = sentDues(visit, form.text('duesSeen'), form.values);
+    const done = await applyImport(ctx, viewer, { id, difference, dues, ...ticked, once });
     if (done.ok) return ok(path);
     const choices = await draftChoices(ctx.db, draft);
     if (!done.refusals.includes('REGISTER_MOVED') || choices === null) return done;

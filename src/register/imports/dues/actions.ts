@@ -24,7 +24,7 @@ import { mixedListTarget } from './columns.rules.ts';
 import { defaultYear, type ListFile, planMemberRows } from './file.rules.ts';
 
 export type DuesPlan = ImportPlan<ImportedMembership>;
-export type DuesRefusal = 'DUES_NOT_ALLOWED' | 'DUES_QUESTION' | 'REGISTER_MOVED';
+export type DuesRefusal = 'DUES_NOT_ALLOWED' | 'DUES_QUESTION' | 'DUES_OF_TICKED_ROW' | 'REGISTER_MOVED';
 
 type RowActors = Iterable<Pick<PlannedRow, 'line' | 'actor'>>;
 
@@ -53,12 +53,13 @@ export function planDues(
   return planMemberRows(file, asking, (read) => planMemberships(ctx, read, { year, organisationOf }));
 }
 
-/** With the answers that the draft has stored. `isOpen`: the plan raises a question that they leave open. */
+/** With the answers that the draft has stored, then those of `later`. `isOpen`: the plan raises a question that they leave open. */
 export async function duesOfDraft(
   ctx: Ctx,
   draft: ImportNow,
   rows: RowActors,
   lang: Lang,
+  later: Questions = new Questions(),
 ): Promise<DuesPlan & { readonly isOpen: boolean }> {
   const choices = present(await draftChoices(ctx.db, draft), 'a draft with dues has its choices');
   const sheet = present(
@@ -67,17 +68,24 @@ export async function duesOfDraft(
   );
   const all = await rowsOfFile(ctx, draft, { ...mixedListTarget, rowsMax: undefined }, choices);
   const file = { sheet, choices, rows: await all.where(rowFilter(choices.columns)) };
-  const questions = new Questions(undefined, choices.answers);
-  const plan = await planDues(ctx, file, rows, { lang, ask: questions.ask });
-  return { ...plan, isOpen: questions.asked.some(({ answer }) => answer === undefined) };
+  const stored = new Questions(undefined, choices.answers);
+  const ask: Ask = (question, example) => stored.ask(question) ?? later.ask(question, example);
+  const plan = await planDues(ctx, file, rows, { lang, ask });
+  return { ...plan, isOpen: later.asked.some(({ answer }) => answer === undefined) };
 }
 
-interface Confirmed {
+export interface DuesConfirmation {
+  readonly lang: Lang;
+  /** The hash of the previewed memberships. A program need not send it. */
+  readonly seen: string;
+  /** A row that is ticked as a listed organisation may contradict its dues. This collects what is then asked. */
+  readonly questions: Questions;
+}
+
+interface Confirmed extends Partial<DuesConfirmation> {
   /** The list as it was previewed, and as it is with the team's ticks. */
   readonly shown: RowActors;
   readonly ticked: RowActors;
-  /** The hash of the previewed memberships. A program need not send it. */
-  readonly seen: string | undefined;
 }
 
 /** Takes the memberships' lock, and plans them again. Refused unless they are those that were previewed. */
@@ -85,7 +93,7 @@ export async function confirmedDues(
   tx: Tx,
   { ctx, viewer }: { readonly ctx: Ctx; readonly viewer: Viewer },
   draft: ImportNow,
-  { shown, ticked, seen }: Confirmed,
+  { shown, ticked, seen, questions, lang = 'fr' }: Confirmed,
 ): Promise<Result<DuesPlan | null, DuesRefusal>> {
   if (!hasDues(draft)) return ok(null);
   if (!mayRecordDues(ctx, viewer)) return refuse('DUES_NOT_ALLOWED');
@@ -93,7 +101,9 @@ export async function confirmedDues(
   const plan = await duesOfDraft({ ...ctx, db: tx }, draft, shown, 'fr');
   if (plan.isOpen) return refuse('DUES_QUESTION');
   if (seen && planHash(plan) !== seen) return refuse('REGISTER_MOVED');
-  return ok(ticked === shown ? plan : await duesOfDraft({ ...ctx, db: tx }, draft, ticked, 'fr'));
+  if (ticked === shown) return ok(plan);
+  const withTicks = await duesOfDraft({ ...ctx, db: tx }, draft, ticked, lang, questions);
+  return withTicks.isOpen ? refuse('DUES_OF_TICKED_ROW') : ok(withTicks);
 }
 
 /** After the organisations are written. `idOf` gives the id of one that the plan names. */

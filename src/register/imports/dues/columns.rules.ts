@@ -101,15 +101,20 @@ export function withDuesColumns(
   isKept: (index: number) => boolean,
 ): (string | null)[] {
   const words = headings.map(headingWords);
-  const isAboutMembers = words.some(
-    (one) => (duesWord.test(one) || memberWord.test(one)) && !otherContribution.test(one),
-  );
-  if (!isAboutMembers) return [...fields];
+  if (!words.some((one) => duesWord.test(one) || memberWord.test(one))) return [...fields];
   const found = guessFields(membersTarget, headings, rows).map((guess, index) =>
     isKept(index)
       ? null
       : duesFieldOf(guess, headings[index] ?? '', samplesOf(rows, index), fields[index] === null),
   );
+  // « Team members » or « Nombre de membres » counts other people.
+  const isAboutMembers = words.some((one, index) =>
+    duesWord.test(one)
+      ? !otherContribution.test(one)
+      : memberWord.test(one) &&
+        (found[index] !== null || fields[index] === 'name' || /^(?:adherente?|membre|member)$/.test(one)),
+  );
+  if (!isAboutMembers) return [...fields];
   const isDated = (index: number): boolean => yearsOfHeading(headings[index] ?? '').length > 0;
   // « Montant » may be anything's: it is the dues only beside their payment, and where no other column gives them.
   const isVague = (index: number): boolean =>

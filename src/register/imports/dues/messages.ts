@@ -29,9 +29,9 @@ export const duesWords = {
   },
   tooLong: {
     fr: (max: string) =>
-      `Les adhésions s’importent par fichiers de ${max} lignes au plus. Divisez le fichier, ou ignorez ses colonnes d’adhésion.`,
+      `Les adhésions s’importent par fichiers de ${max} lignes au plus. Divisez celui-ci, ou importez-le sans ses adhésions, en gardant leurs colonnes privées.`,
     en: (max: string) =>
-      `Memberships are imported from files of ${max} rows at most. Split the file, or ignore its membership columns.`,
+      `Memberships are imported from files of ${max} rows at most. Split this one, or import it without its memberships, keeping their columns private.`,
   },
 } as const;
 
@@ -39,6 +39,10 @@ export const duesRefusals = {
   DUES_NOT_ALLOWED: {
     fr: 'Votre rôle ne permet pas d’enregistrer des adhésions. Ignorez ces colonnes pour importer le reste.',
     en: 'Your role does not allow you to record memberships. Ignore those columns to import the rest.',
+  },
+  DUES_OF_TICKED_ROW: {
+    fr: 'Rien n’a été importé : une ligne que vous avez cochée touche une autre adhésion. Répondez à la question ci-dessous.',
+    en: 'Nothing was imported: a row that you ticked affects another membership. Answer the question below.',
   },
   DUES_QUESTION: {
     fr: 'Les adhésions ont changé depuis vos réponses. Revenez aux colonnes pour répondre à une nouvelle question.',

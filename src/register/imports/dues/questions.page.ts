@@ -1,15 +1,31 @@
-// What the page of a list's columns asks about its memberships.
+// What an import of organisations asks about their memberships.
+import type { Said } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import type { Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
+import { proposeColumns } from '#kit/imports/propose.ts';
+import { Questions } from '#kit/imports/questions.ts';
 import { answeredChoices, type Review } from '#kit/imports/review.ts';
 import { isAcceptable } from '../../model/import-row.rules.ts';
 import { actorsColumnFaults } from '../actors-target.rules.ts';
 import { finalColumns } from '../new-columns.rules.ts';
 import { planWithChoices } from '../preview.actions.ts';
 import type { ImportNow } from '../queries.ts';
-import { mayRecordDues, planDues } from './actions.ts';
+import { type DuesConfirmation, mayRecordDues, planDues } from './actions.ts';
 import { isDuesColumn, mixedListTarget } from './columns.rules.ts';
 import { duesRefusals, duesWords } from './messages.ts';
+
+const { rowsMax = Infinity } = mixedListTarget;
+const tooLong: Said = {
+  fr: duesWords.tooLong.fr(formatNumber(rowsMax, 'fr')),
+  en: duesWords.tooLong.en(formatNumber(rowsMax, 'en')),
+};
+
+/** Says why the dues of a long list are suggested as private columns. */
+export function longListNotes({ target, sheet, choices, rows }: Review): Said[] {
+  if (rows.length <= rowsMax || choices.columns.some(isDuesColumn)) return [];
+  return proposeColumns(target, sheet, choices.headerLine).some(isDuesColumn) ? [tooLong] : [];
+}
 
 /** The questions depend on each row's organisation, so the whole list is planned. */
 export async function askAboutDues(
@@ -20,12 +36,9 @@ export async function askAboutDues(
   const { target, choices, rows, questions } = review;
   const first = choices.columns.find(isDuesColumn);
   if (!first) return review;
-  const { rowsMax = Infinity } = mixedListTarget;
-  const tooLong = rows.length > rowsMax && {
-    fr: duesWords.tooLong.fr(formatNumber(rowsMax, 'fr')),
-    en: duesWords.tooLong.en(formatNumber(rowsMax, 'en')),
-  };
-  const sentence = mayRecordDues(ctx, viewer) ? tooLong : duesRefusals.DUES_NOT_ALLOWED;
+  const sentence = mayRecordDues(ctx, viewer)
+    ? rows.length > rowsMax && tooLong
+    : duesRefusals.DUES_NOT_ALLOWED;
   if (sentence) return { ...review, faults: [...review.faults, { field: `c${first.index}`, sentence }] };
   if (!review.isReadable || actorsColumnFaults(choices).length > 0) return review;
   const answered = await finalColumns(answeredChoices(review), rows);
@@ -37,4 +50,30 @@ export async function askAboutDues(
   }));
   await planDues(ctx, review, actors, { lang, ask: questions.ask });
   return review;
+}
+
+const raisedByTicks = new WeakMap<Request, Questions>();
+
+export function sentDues(
+  { request, lang }: Visit,
+  seen: string,
+  answers: Readonly<Record<string, string>>,
+): DuesConfirmation {
+  const questions = new Questions(undefined, answers);
+  raisedByTicks.set(request, questions);
+  return { lang, seen, questions };
+}
+
+/** For the preview's form. It asks something only when it comes back refused. */
+export function confirmedDuesQuestions({ request, lang }: Visit): Question[] {
+  const asked = (raisedByTicks.get(request)?.asked ?? []).map(
+    ({ name, label, examples, options }): Question => ({
+      kind: 'radio',
+      name,
+      label: label[lang],
+      hint: examples.join(' ; '),
+      choices: options.map(({ value, label }) => ({ value, label: label[lang] })),
+    }),
+  );
+  return [{ kind: 'hidden', name: 'duesSeen', label: '', optional: true }, ...asked];
 }

@@ -16,6 +16,7 @@ import { summaryWords } from '../changes/summary.messages.ts';
 import { followerWords } from '../proposals/followers.rules.ts';
 import { importRefusals } from '../steps.messages.ts';
 import { duesWords } from './messages.ts';
+import { longListNotes } from './questions.page.ts';
 
 const sheet = `Entreprise;Contact;Email;Référent;Statut adhésion;Cotisation 2026
 Arvelle;Ada Fictive;ada@arvelle.example;Claire;Adhérent;Payée
@@ -123,6 +124,29 @@ onPeople('a row that is set aside gets its membership only once it is ticked', a
   assert.equal((await members(world)).length, 3);
 });
 
+onPeople(
+  'a row that is ticked as a listed company is asked about if it contradicts its dues',
+  async (world) => {
+    const lead = await enter(world);
+    const file = (row: string) => `Entreprise;Ville;Cotisation 2026;Payé\n${row}`;
+    await confirmImport(lead, await previewed(lead, file('Arvelle;Grenoble;200;oui'), 'a.csv'));
+    const preview = await previewed(lead, file('Arvelle Group;Grenoble;300;non'), 'b.csv', {
+      replaces: 'none',
+    });
+    const confirm = (page: typeof preview, fields: Record<string, string>) => {
+      const form = page.form(
+        page.root.querySelector('form[action$="/application"] button').text.replace(/\s+/g, ' '),
+      );
+      return lead.navigate(form.action, new URLSearchParams({ ...form.fields, ...fields }));
+    };
+    const asked = await confirm(preview, { same: '2' });
+    asked.shows(importRefusals.DUES_OF_TICKED_ROW);
+    assert.deepEqual(await members(world), ['Arvelle 2026 20000 paid']);
+    await confirm(asked, { [asked.root.querySelector('[name^=dues-]').attributes.name]: 'update' });
+    assert.deepEqual(await members(world), ['Arvelle Group 2026 30000 unpaid']);
+  },
+);
+
 onPeople('memberships that came first from the same sheet are linked, and not doubled', async (world) => {
   const lead = await enter(world);
   const file = sheet.replace(/\nCorvane.*/, '');
@@ -149,19 +173,28 @@ onPeople(
     assert.deepEqual(await ownNames(world), ['Cotisation 2026 (2)']);
     assert.equal((await api.all('/contacts')).length, 4);
 
-    const other = 'Nom;Référent\nEstival;Eva Fictive\nFalun;Eva Fictive\nGarance;Eva Fictive';
-    (await previewed(lead, other, 'groupe.csv', { followers: 'contacts' })).shows(
-      summaryWords.contactCount.fr(3),
-    );
+    const rows = ['Estival', 'Falun', 'Garance'].map((name) => `${name};Eva Fictive;eva@groupe.example`);
+    const other = ['Nom;Référent;Email référent', ...rows].join('\n');
+    const preview = await previewed(lead, other, 'groupe.csv', { followers: 'contacts' });
+    await confirmImport(lead, preview.shows(summaryWords.contactCount.fr(3)));
+    assert.deepEqual(await ownNames(world), ['Cotisation 2026 (2)']);
   },
 );
 
 testAmongStories('a list that gives no dues keeps its private columns', async () => {
   for (const file of [
     'Nom;Adhérent;Date d’adhésion;Statut;Montant\nArvelle;oui;14/01/2021;En attente;500\nCorvane;non;;Validé;',
+    'Name;Team members;Amount received\nArvelle;4;500000\nCorvane;12;2000000',
+    'Nom;Nombre de membres;Montant;Payé\nArvelle;120;5000;oui\nCorvane;30;2000;non',
     'Nom;Cotisations sociales 2026;Payé\nArvelle;12000;oui\nCorvane;8000;non',
   ])
     assert.deepEqual(new Set((await proposedList(file)).fields), new Set(['name', 'private']));
+});
+
+testAmongStories('a list that is too long for its dues says so', async () => {
+  const rows = Array.from({ length: 5_001 }, (_, rank) => `Société ${rank};150`);
+  const { fields, review } = await proposedList(['Nom;Cotisation 2026', ...rows].join('\n'));
+  assert.deepEqual([fields, longListNotes(review).length], [['name', 'private'], 1]);
 });
 
 testAmongStories('whoever may import organisations may record dues', () => {
