@@ -31,6 +31,8 @@ export interface Member {
 }
 
 export interface Meeting {
+  readonly titleEn?: string;
+  readonly descriptionEn?: string;
   readonly when: When;
   readonly title: string;
   readonly description: string;

@@ -40,6 +40,8 @@ export async function addEvents(year: Year): Promise<number> {
     const values = {
       title: event.title,
       description: event.description,
+      titleEn: event.titleEn ?? null,
+      descriptionEn: event.descriptionEn ?? null,
       startsAt: momentOn(day, '18:00'),
       endsAt: momentOn(day, '20:30'),
       venue: 'own',

@@ -83,7 +83,7 @@ async function assertTeamsYear(world: World): Promise<void> {
   (await lead.get('/mon-espace')).shows(
     'Cryptorelle (fictive)',
     'Galerobo (fictive)',
-    'Robotics evening (fictive)',
+    'Soirée robotique (fictive)',
   );
   const company = await world.enter('mandate/company-manager');
   (await company.get('/mon-entreprise')).shows('Annual survey 2026 (fictive)');

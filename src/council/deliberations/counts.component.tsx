@@ -17,22 +17,23 @@ interface Props {
   readonly counts: CitedDeliberation['counts'];
 }
 
-/** For, against and abstentions. A count that no source gives comes last, and is said to be unknown. */
+/** For, against and abstentions. A count that no source gives is said to be unknown, and one that was worked out is marked. */
 export function VoteCounts({ visit, counts }: Props): VNode {
   const w = inLang(deliberationWords, visit.lang);
   const labels = { for: w.countFor, against: w.countAgainst, abstain: w.countAbstain };
-  const isUnknown = (name: keyof typeof labels): number => Number(counts[name].value === null);
-  const knownFirst = senses.toSorted(([a], [b]) => isUnknown(a) - isUnknown(b));
   return (
     <ul class="counts">
-      {knownFirst.map(([name, sense, letter]) => (
+      {senses.map(([name, sense, letter]) => (
         <li key={name} class="count" data-sense={sense}>
           <span class="count-number">{counts[name].value ?? <span class="unknown">{w.unknown}</span>}</span>{' '}
           <span class="sense-letter" aria-hidden="true">
             {resultWords[letter][visit.lang]}
           </span>{' '}
           <span class="count-label">
-            {labels[name]} <Mark visit={visit} mark={counts[name].mark} of={w.markedCount} />
+            {labels[name]}{' '}
+            {counts[name].value !== null && counts[name].mark !== 'S' && (
+              <Mark visit={visit} mark={counts[name].mark} of={w.markedCount} />
+            )}
           </span>
         </li>
       ))}

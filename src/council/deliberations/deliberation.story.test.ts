@@ -39,11 +39,7 @@ story(
     assert.match(text, /Unanimité moins deux abstentions/);
     assert.match(text, /jour non connu, entre le 25 avril 2014 et le 12 novembre 2014/);
     const counts = root.querySelectorAll('.count').map((one) => one.text.replace(/\s+/g, ' ').trim());
-    assert.deepEqual(counts, [
-      '0 C Contre chiffre déduit',
-      '2 A Abstentions chiffre sourcé',
-      'non connu P Pour chiffre non établi',
-    ]);
+    assert.deepEqual(counts, ['non connu P Pour', '0 C Contre chiffre déduit', '2 A Abstentions']);
     assert.match(text, /Fabrice Hugelé, troisième vice-président/);
     const debate = root.querySelector('[aria-labelledby=debate]')?.text ?? '';
     assert.ok(
@@ -70,13 +66,13 @@ story(
     assert.deepEqual(
       rows.map(([group, said]) => `${group}: ${said}`),
       [
-        'Ecologie: pour sourcé',
-        'UMP: pour sourcé',
-        'Parti Socialiste: pour sourcé',
-        'Parti Communiste: pour sourcé',
-        'FN: réserves sourcé motif invoqué : l’emploi de l’argent public. Voir le détail des engagements financiers',
-        'Non inscrits: non mentionné par la source non établi',
-        'ADIS: non mentionné par la source non établi',
+        'Ecologie: pour',
+        'UMP: pour',
+        'Parti Socialiste: pour',
+        'Parti Communiste: pour',
+        'FN: réserves motif invoqué : l’emploi de l’argent public. Voir le détail des engagements financiers',
+        'Non inscrits: non mentionné par la source',
+        'ADIS: non mentionné par la source',
       ],
     );
     assert.match(text, /n’indiquent pas le vote des membres/);

@@ -130,11 +130,7 @@ export function DeliberationDebate({ visit, deliberation }: Props) {
     },
     ...durations.map(({ term, value }) => ({
       term,
-      value: (
-        <>
-          {minutes.precision === 'about' ? w.about(value) : w.exactly(value)} <Mark visit={visit} mark="S" />
-        </>
-      ),
+      value: minutes.precision === 'about' ? w.about(value) : w.exactly(value),
     })),
     ...stances,
   ];
@@ -149,12 +145,17 @@ export function DeliberationDebate({ visit, deliberation }: Props) {
 export function DeliberationResult({
   visit,
   deliberation,
+  pledges,
   children,
-}: Props & { children?: ComponentChildren }) {
+}: Props & { pledges: number; children?: ComponentChildren }) {
   const w = inLang(deliberationWords, visit.lang);
   const { counts, outcome } = deliberation;
   return (
-    <Card id="result" title={w.result}>
+    <Card id="result" title={w.result} link={{ href: '#sources', label: w.sources }}>
+      {outcome === 'adopted' && <p>{w.adopted(deliberation.title[visit.lang], pledges)}</p>}
+      {(outcome === 'rejected' || outcome === 'not_adopted') && (
+        <p>{w.notAdopted(deliberation.title[visit.lang])}</p>
+      )}
       <p class="result-verdict">{capitalised(deliberation.wording[visit.lang])}.</p>
       {outcome === 'noted' && <p>{resultWords.noVote[visit.lang]}</p>}
       {outcome === 'appointed' && <p>{isWithoutVote(deliberation) ? w.noBallot : w.noSides}</p>}
@@ -345,7 +346,9 @@ export function GroupPositions({
                 <span class="badge" data-tone={tones[one.position]}>
                   {positionWords[one.position][visit.lang]}
                 </span>{' '}
-                <Mark visit={visit} mark={one.mark} />
+                {one.mark !== 'S' && one.position !== 'not_mentioned' && (
+                  <Mark visit={visit} mark={one.mark} />
+                )}
                 {one.objection === 'public_money' && (
                   <>
                     <br />
@@ -357,14 +360,7 @@ export function GroupPositions({
           },
           isPast && {
             head: w.takenToBe,
-            cell: (one) =>
-              one.described === null ? (
-                <span class="unknown">{w.unknown}</span>
-              ) : (
-                <>
-                  {one.described.name} <Mark visit={visit} mark="I" />
-                </>
-              ),
+            cell: (one) => one.described?.name ?? <span class="unknown">{w.unknown}</span>,
           },
           isPast && {
             head: seats,

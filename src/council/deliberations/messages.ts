@@ -38,6 +38,16 @@ export const deliberationWords = {
     en: (count: number) => (count === 1 ? `${count} minute` : `${count} minutes`),
   },
   result: { fr: 'Le résultat', en: 'The result' },
+  adopted: {
+    fr: (title: string, pledges: number) =>
+      `L’assemblée a adopté « ${title} »${pledges > 0 ? `, avec ${counted(pledges, 'fr', 'engagement')}` : ''}.`,
+    en: (title: string, pledges: number) =>
+      `The assembly adopted “${title}”${pledges > 0 ? `, with ${counted(pledges, 'en', 'commitment')}` : ''}.`,
+  },
+  notAdopted: {
+    fr: (title: string) => `L’assemblée n’a pas adopté « ${title} ».`,
+    en: (title: string) => `The assembly did not adopt “${title}”.`,
+  },
   votedPledge: { fr: 'Voté', en: 'Voted' },
   markedCount: { fr: 'chiffre', en: 'count' },
   countFor: { fr: 'Pour', en: 'For' },
@@ -109,7 +119,7 @@ export const deliberationWords = {
   group: { fr: 'Nom du groupe dans la source', en: 'Group name in the source' },
   position: { fr: 'Position', en: 'Position' },
   ownGroup: { fr: 'Groupe', en: 'Group' },
-  takenToBe: { fr: 'Groupe correspondant', en: 'Matching group' },
+  takenToBe: { fr: 'Groupe correspondant (déduit)', en: 'Matching group (inferred)' },
   seatsAsOf: { fr: (day: string) => `Sièges au ${day}`, en: (day: string) => `Seats on ${day}` },
   seats: { fr: 'Sièges', en: 'Seats' },
   followMoney: {

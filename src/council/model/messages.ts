@@ -45,7 +45,7 @@ export const councilWords = {
   },
   chairDesk: { fr: 'Bureau du président', en: 'Chair’s desk' },
   secretariat: { fr: 'Secrétariat', en: 'Secretariat' },
-  convocation: { fr: 'Suivi de la convocation', en: 'Meeting notice tracking' },
+  convocation: { fr: 'Convocation', en: 'Meeting notice' },
   ownConvocation: { fr: 'Ma convocation', en: 'My meeting notice' },
   fictitious: { fr: 'membres fictifs', en: 'fictitious members' },
   ownSeat: { fr: 'Ma place', en: 'My seat' },

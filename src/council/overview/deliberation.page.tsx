@@ -162,7 +162,12 @@ export const showDeliberation =
     const hasPositions = deliberation.positions.length > 0;
     const shared = { visit, deliberation: linked ? deliberation : { ...deliberation, subject: null } };
     const ballot = publicBallotOf(shared, held);
-    const result = <DeliberationResult {...shared}>{ballot}</DeliberationResult>;
+    const pledges = promises.filter((one) => one.resolutionId === deliberation.id).length;
+    const result = (
+      <DeliberationResult {...shared} pledges={pledges}>
+        {ballot}
+      </DeliberationResult>
+    );
     const debate = <DeliberationDebate {...shared} />;
     return page(visit, {
       title: deliberation.title[visit.lang],

@@ -33,12 +33,15 @@ export function GroupVotesTable({
   sitting,
   votes,
   id,
+  voteId,
   on = 'page',
 }: {
   lang: Lang;
   sitting: SittingNow;
   votes: readonly SeatVote[];
   id: string;
+  /** Of the vote's heading, which tells this table from the page's others. */
+  voteId?: string | undefined;
   /** On the hall screen: the three senses only, and the title for those who listen. */
   on?: 'page' | 'hall';
 }) {
@@ -52,7 +55,7 @@ export function GroupVotesTable({
   ] as const;
   const columns = on === 'hall' ? senses.slice(0, 3) : senses;
   return (
-    <section class="table-scroll" aria-labelledby={id} tabindex={0}>
+    <section class="table-scroll" aria-labelledby={voteId ? `${id} ${voteId}` : id} tabindex={0}>
       <table class="table" data-density={on === 'hall' ? undefined : 'dense'}>
         <caption id={id} class={on === 'hall' ? 'visually-hidden' : undefined}>
           {w.byGroup}
@@ -201,6 +204,7 @@ export function VoteResult(props: CountedVote) {
           sitting={sitting}
           votes={votes}
           id={`groups-${item.rank}-${vote.number}`}
+          voteId={id}
         />
       )}
     </section>
@@ -211,10 +215,11 @@ interface BallotProps extends SittingProps {
   readonly votes: readonly SeatVote[];
   /** Of the table by group. */
   readonly id: string;
+  readonly voteId?: string;
 }
 
 /** A public ballot in the hall, by group and by name. */
-export function PublicBallot({ visit, sitting, votes, id }: BallotProps): VNode {
+export function PublicBallot({ visit, sitting, votes, id, voteId }: BallotProps): VNode {
   const { lang } = visit;
   const mine = seatOf(sitting, visit.viewer.personId)?.id ?? null;
   return (
@@ -224,7 +229,7 @@ export function PublicBallot({ visit, sitting, votes, id }: BallotProps): VNode 
           <Hemicycle lang={lang} sitting={sitting} votes={votes} mine={mine} />
           <SeatKey lang={lang} />
         </div>
-        <GroupVotesTable lang={lang} sitting={sitting} votes={votes} id={id} />
+        <GroupVotesTable lang={lang} sitting={sitting} votes={votes} id={id} voteId={voteId} />
       </div>
       <Names sitting={sitting} visit={visit} votes={votes} />
     </>

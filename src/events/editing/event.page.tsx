@@ -7,7 +7,7 @@ import { daysBetween } from '#kit/dates/calendar.ts';
 import { civilDayIn } from '#kit/dates/instant.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { ChoiceTag } from '#kit/lists/cells.tsx';
-import { eventParameter, invitationAct, mailPath } from '#kit/lists/list.ts';
+import { eventParameter, invitationAct, mailPath, thanksTemplate } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { CopyLink } from '#kit/ui/copy-link.tsx';
 import { Unknown } from '#kit/ui/fact.tsx';
@@ -90,7 +90,7 @@ function stagesOf({ ctx, lang }: Visit, event: TerritoryEvent, next: NextStep | 
 /** A message to those who came or, if nobody was checked in, to those who had a seat. */
 function thanksPath(event: TerritoryEvent): string {
   const filter = event.attended === null ? 'etat=registered' : 'presence=oui';
-  return `${mailPath(registrationsPath(event))}?selection=tout&${filter}`;
+  return `${mailPath(registrationsPath(event))}?selection=tout&${filter}&modele=${thanksTemplate}`;
 }
 
 /** `own` are the tab's actions. Without a dark button among them, the event's next step is one. */

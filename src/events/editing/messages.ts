@@ -10,7 +10,7 @@ export const editWords = {
   checkIn: { fr: 'Pointer les présences', en: 'Check people in' },
   thank: { fr: 'Remercier les participants', en: 'Thank the attendees' },
   stages: {
-    fr: ['Publication', 'Invitations', 'Accueil', 'Remerciements'],
+    fr: ['Publication', 'Invitations', 'Pointage', 'Remerciements'],
     en: ['Publication', 'Invitations', 'Check-in', 'Thanks'],
   },
   inDays: {

@@ -33,7 +33,7 @@ onPeople('the main action invites, checks in, then thanks those who came', async
 
   const team = await world.enter('mandate/territory-lead');
   const message = await team.follow(await team.get(`${base}/inscrits`), editWords.thank);
-  await team.send(message.form(mailingWords.send), { subject: 'Merci', text: 'À bientôt' });
+  await team.send(message.form(mailingWords.send), { subject: 'Merci' });
   const sent = await storedRows(world, 'people.outbox_message', { subject: 'Merci' });
   assert.deepEqual(
     sent.map((one) => one['recipient']),

@@ -1,5 +1,5 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { civilDay } from '#kit/dates/instant.ts';
+import { civilDay, civilDayIn } from '#kit/dates/instant.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { Visit } from '#kit/http/visit.ts';
@@ -12,6 +12,7 @@ import { ownEvent } from '../core/access.page.ts';
 import { eventWords } from '../core/messages.ts';
 import { registrants } from '../core/registrants.queries.ts';
 import { registrationsPath, type TerritoryEvent } from '../core/rules.ts';
+import { firstDayOf } from '../core/schedule.rules.ts';
 import { questionColumns } from '../questions/columns.component.ts';
 import { undoChange } from './actions.ts';
 import { registrationExportNames } from './export-names.rules.ts';
@@ -27,10 +28,13 @@ export function personName({ name }: Registration, lang: Lang): string {
 export async function registrationList(visit: Visit, event: TerritoryEvent): Promise<List<Registration>> {
   const held = await readRegistrations(visit.ctx, event.id);
   const list = listOf(visit, event, held);
+  const isAhead = civilDayIn(visit.ctx.now(), event.timeZone) < firstDayOf(event) && event.attended === null;
   return {
     ...list,
     columns: [
-      ...list.columns,
+      ...list.columns.map((one) =>
+        isAhead && one && one.id === 'presence' ? { ...one, cell: () => null } : one,
+      ),
       ...(await questionColumns(visit, event.id, held)),
       await mailStatusColumn(visit, held),
     ],

@@ -4,6 +4,7 @@ import { actionContextOf } from '#kit/context/action-context.ts';
 import type { Question } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
 import { Notice } from '#kit/ui/notice.tsx';
+import { Card } from '#kit/ui/record/card.tsx';
 import type { Reading } from '../applications/list.component.tsx';
 import { type Application, isImported } from '../model/application.rules.ts';
 import { isComplete, partyFields, representedBy, type Side, unknownParty } from '../model/parties.rules.ts';
@@ -48,7 +49,8 @@ export function partyQuestions(applications: readonly Application[], lang: Lang)
 export async function partiesParts({
   visit,
   application,
-}: Reading): Promise<{ notice: VNode | null; link: VNode | null }> {
+  reader,
+}: Reading): Promise<Record<'notice' | 'card' | 'link', VNode | null>> {
   const { lang } = visit;
   const mayEdit = withAnyMandate(
     actionContextOf(visit),
@@ -56,23 +58,30 @@ export async function partiesParts({
   );
   const isOpen = mayEdit && !isImported(application) && isUnsigned(application);
   const agreement = isOpen ? await lastAgreement(visit.ctx, application.id) : null;
-  if (!agreement || !takesParties(application, agreement)) return { notice: null, link: null };
+  if (!agreement || !takesParties(application, agreement)) return { notice: null, card: null, link: null };
   const link = (
     <p class="no-print">
       <a href={visit.href(`${applicationPath(application.id)}/parties`)}>{partyWords.title[lang]}</a>
     </p>
   );
-  const text = incompleteSides(agreement.content)
-    .map((side) => missingWords[side][lang])
-    .join(' ');
-  if (text === '') return { notice: null, link };
+  const missing = incompleteSides(agreement.content);
+  const text = missing.map((side) => missingWords[side][lang]).join(' ');
+  const w = inLang(partyWords, lang);
+  const forManager = missing.length > 1 ? w.bothMissing : text;
+  const asked = reader === 'applicant' ? missing.includes('beneficiary') && w.yoursMissing : forManager;
   return {
-    link: null,
-    notice: (
+    link: asked ? null : link,
+    notice: text ? (
       <Notice kind="warning" text={text}>
         {link}
       </Notice>
-    ),
+    ) : null,
+    card: asked ? (
+      <Card title={w.toComplete}>
+        <p>{asked}</p>
+        {link}
+      </Card>
+    ) : null,
   };
 }
 

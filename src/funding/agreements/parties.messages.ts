@@ -4,6 +4,15 @@ import { type Parties, type Side, sides } from '../model/parties.rules.ts';
 
 export const partyWords = {
   title: { fr: 'Compléter ou corriger les parties', en: 'Complete or correct the parties' },
+  toComplete: { fr: 'Convention à compléter', en: 'Agreement to complete' },
+  yoursMissing: {
+    fr: 'Il manque votre adresse ou votre représentant.',
+    en: 'Your address or representative is missing.',
+  },
+  bothMissing: {
+    fr: 'Il manque l’adresse ou le représentant de chaque partie.',
+    en: 'Each party’s address or representative is missing.',
+  },
   lead: {
     fr: 'Une nouvelle version de la convention est créée, avec les mêmes clauses. C’est elle qu’il faut signer. Ces informations serviront aussi aux prochaines conventions.',
     en: 'This creates a new version of the agreement with the same clauses, which is the one to sign. These details will also be used for future agreements.',

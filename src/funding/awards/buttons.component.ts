@@ -11,7 +11,7 @@ import type { Reading } from '../applications/list.component.tsx';
 import { applicationWords } from '../applications/messages.ts';
 import { openSteps, stepTitle } from '../applications/section.component.tsx';
 import { awaitsCommittee } from '../committee/queries.ts';
-import { type Application, isImported } from '../model/application.rules.ts';
+import { type Application, isAward, isImported } from '../model/application.rules.ts';
 import {
   acceptedReports,
   awardTotals,
@@ -34,6 +34,7 @@ import { mayApprove } from '../payments/lists.component.tsx';
 import { paymentWords } from '../payments/messages.ts';
 import { readPaymentObstacles } from '../payments/queries.ts';
 import { recoverySteps } from '../recoveries/section.component.tsx';
+import { isReleasedByReport } from './overview.component.tsx';
 import { reportingWords } from './reporting.messages.ts';
 
 /** Their links are beside what they change, and at the top only when they are the next step. */
@@ -74,7 +75,15 @@ function awaitedSteps(application: Application, today: string): Step[] {
     changeAccount: awaitsAccount(application),
     report: stateOf(application) === 'running' && (!debt || duesOf(application, today).length > 0),
   };
-  return (Object.keys(isAwaited) as Step[]).filter((step) => isAwaited[step]);
+  const awaited = (Object.keys(isAwaited) as Step[]).filter((step) => isAwaited[step]);
+  // The report that releases money goes before a signed copy that does not.
+  const reportsFirst =
+    isAwaited.sendCopy &&
+    isAwaited.report &&
+    !debt &&
+    isAward(application) &&
+    isReleasedByReport(application);
+  return reportsFirst ? [...new Set<Step>(['report', ...awaited])] : awaited;
 }
 
 /** A loan or a stake is still reported on once it is paid. */

@@ -89,7 +89,7 @@ import { missionsSection } from './missions.component.tsx';
 import { nextStep } from './next-step.component.tsx';
 import { awardObstacle } from './obstacles.queries.ts';
 import { AwardOverview } from './overview.component.tsx';
-import { Reports, RequestFacts, Terms } from './summary.component.tsx';
+import { Reports, RequestFacts, Terms, TrancheTable } from './summary.component.tsx';
 import { AwardPanels, awardTabs, tabPath } from './tabs.component.tsx';
 
 /** From the envelope to the euro, each step opening onto what carries it. */
@@ -257,18 +257,20 @@ function AwardLedger({ visit, reader, award }: Reading & { readonly award: Award
 }
 
 /** An award's sections are in tabs. Any other application is short enough for one page. */
-async function sectionsOf(
-  reading: Reading,
-  accounts: Accounts | null,
-  partiesLink: VNode | null,
-): Promise<VNode> {
+async function sectionsOf(reading: Reading, accounts: Accounts | null): Promise<VNode> {
   const { visit, application, reader } = reading;
-  const notes = await managerNotes(reading);
+  const parties = await partiesParts(reading);
+  const notes = (
+    <>
+      {parties.card}
+      {await managerNotes(reading)}
+    </>
+  );
   const decision = (
     <>
       <DecisionFacts {...reading} accounts={accounts} linksMinutes={await mayReadMinutes(reading)} />
       <WithdrawnRefusals {...reading} />
-      {await decisionFiles(reading, partiesLink)}
+      {await decisionFiles(reading, parties.link)}
     </>
   );
   const request = (
@@ -306,6 +308,7 @@ async function sectionsOf(
     comptes: (
       <>
         <AwardLedger {...reading} award={application} />
+        <TrancheTable {...reading} />
         {application.recoveries.length === 0 && <Recoveries {...reading} />}
       </>
     ),
@@ -332,7 +335,6 @@ export const showApplication: Screen = async (visit) => {
     isInterested(hand, application) &&
     withAnyMandate(hand, (one) => keepsBooks(one) || manages(one, application.call.envelope));
   const accounts = await accountsFor(reading);
-  const parties = await partiesParts(reading);
   const orders = reader === 'overseer' ? await readOrders(visit.ctx, [application]) : [];
   // This advice is for deciding. On an award, the amounts come first.
   const scope = reader === 'overseer' && (await scopeNotice(visit, [application]));
@@ -351,7 +353,6 @@ export const showApplication: Screen = async (visit) => {
         {await filingNotice(reading)}
         {await contactNotice(reading)}
         <RecoveryNotice {...reading} />
-        {parties.notice}
         {reader === 'overseer' && visit.url.searchParams.has('invitation') && (
           <Notice
             kind="success"
@@ -368,7 +369,7 @@ export const showApplication: Screen = async (visit) => {
         {await countNotice(reading)}
         {!isAward(application) && scope}
         {accounts && <AccountNotice visit={visit} accounts={accounts} award={application} />}
-        {await sectionsOf(reading, accounts, parties.link)}
+        {await sectionsOf(reading, accounts)}
         {isAward(application) && scope}
       </>
     ),

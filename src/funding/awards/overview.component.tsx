@@ -31,8 +31,8 @@ import { envelopePath } from '../model/paths.rules.ts';
 import { acceptedStartups } from '../model/startups.rules.ts';
 import { Recoveries } from '../recoveries/section.component.tsx';
 import { startupWords } from '../startups/messages.ts';
-import { releaseWords, timelineWords } from './overview.messages.ts';
-import { TermFacts, TrancheTable } from './summary.component.tsx';
+import { holderReleaseWords, releaseWords, timelineWords } from './overview.messages.ts';
+import { TermFacts } from './summary.component.tsx';
 import { tabPath } from './tabs.component.tsx';
 
 type AwardReading = Reading & { readonly award: Award };
@@ -104,11 +104,17 @@ function releaseOf(award: Award, tranche: TrancheNow): keyof typeof releaseWords
   return basis && !needsClaim(award, tranche) ? basis : 'report';
 }
 
+export function isReleasedByReport(award: Award): boolean {
+  const next = nextPayment(award);
+  return next !== undefined && ['report', 'final'].includes(releaseOf(award, next));
+}
+
 function Timeline(reading: AwardReading): VNode {
   const { award, reader, visit } = reading;
   const { lang } = visit;
   const w = inLang(timelineWords, lang);
   const next = nextPayment(award);
+  const releases = reader === 'applicant' ? { ...releaseWords, ...holderReleaseWords } : releaseWords;
   const { committed = 0n, payable = 0n, ordered = 0n } = next?.balances ?? {};
   return (
     <Card id="calendrier" title={w.title}>
@@ -120,9 +126,7 @@ function Timeline(reading: AwardReading): VNode {
             {next.condition && (
               <Fact term={applicationWords.condition[lang]}>{conditionSaid(next, lang)}</Fact>
             )}
-            {reader !== 'public' && (
-              <Fact term={w.releasedBy}>{releaseWords[releaseOf(award, next)][lang]}</Fact>
-            )}
+            {reader !== 'public' && <Fact term={w.releasedBy}>{releases[releaseOf(award, next)][lang]}</Fact>}
           </dl>
         </div>
       )}
@@ -150,17 +154,20 @@ export function AwardOverview({ notes, children, ...reading }: Props): VNode {
         {award.recoveries.length > 0 && <Recoveries {...reading} />}
         <Timeline {...reading} />
         <RepaymentCard {...reading} />
-        <TrancheTable {...reading} />
+        <Card title={applicationWords.terms[lang]}>
+          <dl class="facts">
+            <TermFacts {...reading} />
+          </dl>
+        </Card>
         {children}
       </div>
       <div class="page-side">
-        <Card title={applicationWords.terms[lang]}>
+        <Card>
           <dl class="facts" data-kind="properties">
             <Fact term={fundingWords.beneficiary[lang]}>{presentName(award)}</Fact>
             <Fact term={lookWords.fund[lang]}>
               <a href={href(envelopePath(envelope))}>{envelope.name[lang]}</a>
             </Fact>
-            <TermFacts {...reading} />
           </dl>
           {siren && (
             <p>

@@ -2,7 +2,7 @@ export const timelineWords = {
   title: { fr: 'Calendrier', en: 'Timeline' },
   awarded: { fr: 'Attribution', en: 'Awarded' },
   accepted: { fr: 'Acceptation', en: 'Accepted' },
-  awaitsHolder: { fr: 'Attendue du bénéficiaire', en: 'Awaited from the beneficiary' },
+  awaitsHolder: { fr: 'Attendue', en: 'Awaited' },
   finalReport: { fr: 'Rapport final', en: 'Final report' },
   waived: { fr: 'Dispensé', en: 'Waived' },
   plannedFor: { fr: (day: string) => `Prévue le ${day}`, en: (day: string) => `Planned for ${day}` },
@@ -48,5 +48,18 @@ export const releaseWords = {
   ordered: {
     fr: 'L’ordre de paiement est préparé : il doit être approuvé et exécuté.',
     en: 'The payment order has been prepared. It must be approved and carried out.',
+  },
+} as const;
+
+/** The same, said to the beneficiary, where the next step is theirs. */
+export const holderReleaseWords = {
+  acceptance: { fr: 'Acceptez d’abord l’aide.', en: 'Accept the award first.' },
+  report: {
+    fr: 'Remettez un rapport qui établit cette condition. Vous serez payé après son acceptation.',
+    en: 'Submit a report showing that this condition is met. You will be paid once it is accepted.',
+  },
+  final: {
+    fr: 'Remettez votre rapport final. Vous serez payé après son acceptation.',
+    en: 'Submit your final report. You will be paid once it is accepted.',
   },
 } as const;

@@ -280,7 +280,7 @@ export async function loadFundingExample(ctx: Ctx): Promise<number> {
   await stage.step(valueHolding, manager, exampleId('application/equity'), {
     amount: '275 000',
     day,
-    method: 'Prix du dernier tour / Price of the last round (fictif)',
+    method: 'Prix du dernier tour (fictif)',
   });
   await rehearseInKind(stage);
   await settleDues(manager);
@@ -338,9 +338,7 @@ export async function rehearseProject(stage: Stage, project: Project): Promise<s
         [`tranche-${index + 1}-day`, stage.day(days + 20 + index * 180)],
         [
           `tranche-${index + 1}-condition`,
-          index === 0
-            ? 'Lancement du projet / Project launch'
-            : 'Bilan des six derniers mois / Six-month report',
+          index === 0 ? 'Lancement du projet' : 'Bilan des six derniers mois',
         ],
       ]),
     ),

@@ -28,6 +28,10 @@ export const moneyWords = {
     fr: (sum: string) => `${sum} sont attribués sans date de paiement prévue.`,
     en: (sum: string) => `${sum} is awarded with no planned payment date.`,
   },
+  late: {
+    fr: (sum: string) => `La période en cours comprend ${sum} dont la date prévue est passée.`,
+    en: (sum: string) => `The current period includes ${sum} whose planned date has passed.`,
+  },
   scheduleNote: {
     fr: 'Ce qui est dû ou en retard compte dans la période en cours. Un paiement contre-passé n’est pas compté. Les garanties et les aides importées n’ont pas de date prévue.',
     en: 'What is due or late counts in the current period. A reversed payment is not counted. Guarantees and imported awards have no planned date.',

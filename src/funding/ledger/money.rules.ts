@@ -30,6 +30,8 @@ export interface PaymentSchedule {
   readonly periods: readonly Period[];
   /** Promised, with no planned day. */
   readonly undated: Cents;
+  /** Promised for a day that has passed, and counted in the current period. */
+  readonly late: Cents;
 }
 
 interface Dated {
@@ -74,7 +76,12 @@ export function paymentSchedule(awards: readonly Award[], day: string): PaymentS
     sumCents(own.filter((one) => one.name === name).map((one) => one.cents));
   const promised = sumCents(awards.map((one) => partsOf(awardTotals(one)).promised));
   const undated = promised - sum(amounts, 'promised');
-  if (amounts.length === 0) return { periods: [], undated };
+  const overdue = awards
+    .filter(hasPlannedDays)
+    .flatMap((one) => tranchesNow(one))
+    .filter((one) => one.dueOn < day);
+  const late = sumCents(overdue.map((one) => one.balances.committed));
+  if (amounts.length === 0) return { periods: [], undated, late };
 
   const quarters = [...new Set(amounts.map((one) => quarterOf(one.day)))];
   const perYear = Math.max(...quarters) - Math.min(...quarters) < limits.quarters ? 4 : 1;
@@ -96,5 +103,5 @@ export function paymentSchedule(awards: readonly Award[], day: string): PaymentS
       promised: sum(own, 'promised'),
     };
   });
-  return { periods, undated };
+  return { periods, undated, late };
 }

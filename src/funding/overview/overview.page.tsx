@@ -32,7 +32,7 @@ import { repaidOfAll } from '../model/final-aid.rules.ts';
 import { envelopePath, fundingPath } from '../model/paths.rules.ts';
 import type { EnvelopePosition, Position } from '../model/position.rules.ts';
 import { keepsBooks, withAnyMandate } from '../model/rights.rules.ts';
-import { ResultsCard } from './fund/awards.component.tsx';
+import { AwardsCard, ResultsCard } from './fund/awards.component.tsx';
 import { DayMenu } from './fund/day-menu.component.tsx';
 import { fundWords } from './fund/messages.ts';
 import { PaymentsChart, PaymentsTable } from './fund/payments.component.tsx';
@@ -56,7 +56,7 @@ function FundsCard({ visit: { lang, href }, look, position }: Shown): VNode {
     end: <PartsBar parts={moneyParts({ lang, totals, of: 'fund' })} />,
   }));
   return (
-    <Card title={fundWords.funds[lang]}>
+    <Card title={fundWords.byFund[lang]}>
       <div class="fund-rows">
         <CardRows rows={rows} />
       </div>
@@ -96,8 +96,9 @@ async function allFunds(shown: Shown): Promise<VNode> {
       <div class="page-columns">
         <div class="page-main">
           <MoneyCard lang={lang} of="fund" totals={totals} repaid={repaid} accountsHref="#comptes" />
-          <PaymentsChart lang={lang} schedule={schedule} tableHref="#paiements" />
+          <AwardsCard visit={visit} awards={awards} day={day} allHref={sourcesHref} />
           <FundsCard {...shown} />
+          <PaymentsChart lang={lang} schedule={schedule} tableHref="#paiements" />
         </div>
         <div class="page-side">
           {await waitingCard(visit, position.envelopes, day)}
@@ -133,7 +134,7 @@ export const showOverview: Screen = async (visit) => {
   const [otherBooks, livres] = standing === 'real' ? [w.rehearsal, 'repetition'] : [w.real, 'reels'];
   const shown = { visit, look, position };
   return page(visit, {
-    title: fundingWords.funding[lang],
+    title: (visit.site.menu ? fundWords.funds : fundingWords.funding)[lang],
     heading: { state: envelopes.length > 0 && <RehearsalBadge visit={visit} standing={standing} /> },
     description: w.lead,
     tabs: fundingTabs(visit),

@@ -338,6 +338,8 @@ export const reminderParameter = 'relance';
 
 /** As the `modele` of a mailing, in place of a template's id: the month's posts and coming events. */
 export const newsTemplate = 'actualites';
+/** The `modele` of a message that thanks an event's attendees. */
+export const thanksTemplate = 'merci';
 
 /** The form that writes the month's news to a whole list. */
 export function newsMailPath(listPath: string): string {

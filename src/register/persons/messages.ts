@@ -66,7 +66,7 @@ export const personWords = {
     en: 'Their dues, their events and your e-mails will appear here.',
   },
   sent: { fr: 'Envoyé', en: 'Sent' },
-  waiting: { fr: 'En attente', en: 'Waiting' },
+  waiting: { fr: 'Courriel en attente d’envoi', en: 'E-mail waiting to be sent' },
   failed: { fr: 'Non envoyé', en: 'Not sent' },
   mailings: { fr: 'Envois groupés', en: 'Mailings' },
   allowed: { fr: 'Aucun refus n’est enregistré.', en: 'No refusal is recorded.' },

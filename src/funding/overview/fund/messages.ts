@@ -9,6 +9,7 @@ export const fundTabNames = {
 
 export const fundWords = {
   funds: { fr: 'Les fonds', en: 'Funds' },
+  byFund: { fr: 'Fonds par fonds', en: 'Fund by fund' },
   accounts: { fr: 'Les comptes', en: 'Accounts' },
   asOf: { fr: (day: string) => `Au ${day}`, en: (day: string) => `As of ${day}` },
   running: { fr: 'Aides en cours', en: 'Current awards' },

@@ -74,7 +74,7 @@ function Column({ lang, period, most, unit }: ColumnProps): VNode {
 
 export function PaymentsChart({ tableHref, ...props }: Props & { readonly tableHref: string }): VNode | null {
   const { lang, schedule } = props;
-  const { periods, undated } = schedule;
+  const { periods, undated, late } = schedule;
   if (periods.length === 0) return null;
   const w = inLang(moneyWords, lang);
   const most = Math.max(...periods.map((one) => Number(sumParts(one))));
@@ -101,6 +101,7 @@ export function PaymentsChart({ tableHref, ...props }: Props & { readonly tableH
           </svg>
         ))}
       </svg>
+      {late > 0n && <p class="field-hint">{w.late(formatAmount(late, lang))}</p>}
       {undated > 0n && <p class="field-hint">{w.notDrawn(formatAmount(undated, lang))}</p>}
     </Card>
   );

@@ -115,9 +115,17 @@ export function TeamFigures({
   return <FigureRow label={w.results} figures={hasResults(mission) ? figures : [...figures, awaited]} />;
 }
 
-function companyRow({ visit }: Delegation, card: DelegateCard): CardRow {
+/** Those of every company, which are said once. */
+function sharedCohorts({ cards }: Delegation): DelegateCard['cohorts'] {
+  return (cards[0]?.cohorts ?? []).filter(({ slug }) =>
+    cards.every((card) => card.cohorts.some((one) => one.slug === slug)),
+  );
+}
+
+function companyRow({ visit }: Delegation, card: DelegateCard, shared: DelegateCard['cohorts']): CardRow {
   const { lang } = visit;
-  const { actor, name, siren, logo, stand, needs, cohorts, listing } = card;
+  const { actor, name, siren, logo, stand, needs, listing } = card;
+  const cohorts = card.cohorts.filter((one) => !shared.some(({ slug }) => slug === one.slug));
   const pitch = actor && summaryIn(actor, lang);
   const profile = scopedPath('territory', listing?.territory, `/acteurs/${card.key}`);
   return {
@@ -145,10 +153,12 @@ export function TeamCompanies({
 }: Delegation & { children: ComponentChildren }): VNode {
   const { visit, mission, cards } = delegation;
   const w = inLang(all, visit.lang);
+  const shared = sharedCohorts(delegation);
   const preview = { href: visit.href(`/integrer/missions/${mission.slug}`), label: w.preview };
   return (
     <Card id="delegation" title={cards.length > 0 ? w.companies(cards.length) : w.announced} link={preview}>
-      <CardRows rows={cards.map((card) => companyRow(delegation, card))} />
+      {shared.length > 0 && <p>{cohortLinks(visit, shared)}</p>}
+      <CardRows rows={cards.map((card) => companyRow(delegation, card, shared))} />
       {children}
     </Card>
   );

@@ -2,11 +2,11 @@
 import { civilDay, formatHour } from '#kit/dates/instant.ts';
 import { hiddenField } from '#kit/fields/field-form.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { AudienceGroup } from '#kit/lists/list.ts';
+import { type AudienceGroup, thanksTemplate } from '#kit/lists/list.ts';
 import { type DraftValues, subjectMax, textMax } from '../draft.component.tsx';
 import type { InvitedEvent } from '../invitation.rules.ts';
 import { type Draft, type TypedMessage, typedMessage } from '../merge.rules.ts';
-import type { MessageTemplate } from '../templates.rules.ts';
+import { type MessageTemplate, templateParameter } from '../templates.rules.ts';
 import type { OfferedGroup } from './fields.component.ts';
 import { type StoredMailing, storedDraft } from './rules.ts';
 
@@ -20,9 +20,21 @@ interface Start {
   readonly skippedGroups: readonly AudienceGroup[];
 }
 
-export function startingValues({ ctx, lang }: Visit, start: Start): DraftValues {
+const thanks = {
+  fr: {
+    subject: 'Merci de votre participation',
+    body: 'Bonjour,\n\nMerci d’avoir participé à notre événement. Nous espérons vous revoir bientôt.',
+  },
+  en: {
+    subject: 'Thank you for coming',
+    body: 'Hello,\n\nThank you for coming to our event. We hope to see you again soon.',
+  },
+} as const;
+
+export function startingValues({ ctx, lang, url }: Visit, start: Start): DraftValues {
   const { draft, news, template, event, groups, skippedGroups } = start;
-  const blank = { lang, main: event?.text ?? { subject: '', body: '' }, other: null };
+  const ready = url.searchParams.get(templateParameter) === thanksTemplate ? thanks[lang] : event?.text;
+  const blank = { lang, main: ready ?? { subject: '', body: '' }, other: null };
   const { missing = '', closed, paymentLink = true, repeats = false } = draft?.content ?? {};
   const sendAt = draft?.sendAt && draft.sendAt > ctx.now() ? draft.sendAt : null;
   return {
