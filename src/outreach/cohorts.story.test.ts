@@ -31,10 +31,8 @@ story('a mission and the press kit pick their companies from a published cohort'
   const outsider = await office.post(form.path, { 'actor-minalogic': 'yes' });
   assert.equal(outsider.status, 422);
   const joined = await office.post(form.path, { 'actor-asygn': 'yes', 'actor-waga-energy': 'yes' });
-  assert.equal(
-    joined.root.querySelectorAll('[aria-labelledby=delegation] a[href$="/cohortes/essai"]').length,
-    2,
-  );
+  const lines = joined.root.querySelectorAll('[aria-labelledby=delegation] > p').map((one) => one.text);
+  assert.equal(lines.filter((line) => /^Promotion d’essai.* · 2\s/.test(line)).length, 1);
   const left = (await office.get(form.path)).root.querySelectorAll('input[type=checkbox]');
   assert.deepEqual(
     left.map((one) => one.getAttribute('name')),

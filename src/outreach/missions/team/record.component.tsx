@@ -115,17 +115,9 @@ export function TeamFigures({
   return <FigureRow label={w.results} figures={hasResults(mission) ? figures : [...figures, awaited]} />;
 }
 
-/** Those of every company, which are said once. */
-function sharedCohorts({ cards }: Delegation): DelegateCard['cohorts'] {
-  return (cards[0]?.cohorts ?? []).filter(({ slug }) =>
-    cards.every((card) => card.cohorts.some((one) => one.slug === slug)),
-  );
-}
-
-function companyRow({ visit }: Delegation, card: DelegateCard, shared: DelegateCard['cohorts']): CardRow {
+function companyRow({ visit }: Delegation, card: DelegateCard): CardRow {
   const { lang } = visit;
   const { actor, name, siren, logo, stand, needs, listing } = card;
-  const cohorts = card.cohorts.filter((one) => !shared.some(({ slug }) => slug === one.slug));
   const pitch = actor && summaryIn(actor, lang);
   const profile = scopedPath('territory', listing?.territory, `/acteurs/${card.key}`);
   return {
@@ -135,8 +127,7 @@ function companyRow({ visit }: Delegation, card: DelegateCard, shared: DelegateC
     detail: (
       <>
         {pitch && <span lang={pitch.lang === lang ? undefined : pitch.lang}>{pitch.text}</span>}
-        {actor ? <ClosedTag visit={visit} of={actor} /> : `SIREN ${formatSiren(siren ?? '')}`}{' '}
-        {cohorts.length > 0 && cohortLinks(visit, cohorts)}
+        {actor ? <ClosedTag visit={visit} of={actor} /> : `SIREN ${formatSiren(siren ?? '')}`}
       </>
     ),
     end: (
@@ -153,12 +144,19 @@ export function TeamCompanies({
 }: Delegation & { children: ComponentChildren }): VNode {
   const { visit, mission, cards } = delegation;
   const w = inLang(all, visit.lang);
-  const shared = sharedCohorts(delegation);
+  const cohorts = Map.groupBy(
+    cards.flatMap((card) => card.cohorts),
+    (one) => one.slug,
+  );
   const preview = { href: visit.href(`/integrer/missions/${mission.slug}`), label: w.preview };
   return (
     <Card id="delegation" title={cards.length > 0 ? w.companies(cards.length) : w.announced} link={preview}>
-      {shared.length > 0 && <p>{cohortLinks(visit, shared)}</p>}
-      <CardRows rows={cards.map((card) => companyRow(delegation, card, shared))} />
+      <CardRows rows={cards.map((card) => companyRow(delegation, card))} />
+      {[...cohorts].map(([slug, held]) => (
+        <p key={slug} class="muted">
+          {cohortLinks(visit, held.slice(0, 1))} · {w.companies(held.length)}
+        </p>
+      ))}
       {children}
     </Card>
   );
