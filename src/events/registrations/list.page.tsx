@@ -33,7 +33,7 @@ export async function registrationList(visit: Visit, event: TerritoryEvent): Pro
     ...list,
     columns: [
       ...list.columns.map((one) =>
-        isAhead && one && one.id === 'presence' ? { ...one, cell: () => null } : one,
+        isAhead && one && one.type === 'choice' && one.id === 'presence' ? { ...one, cell: () => null } : one,
       ),
       ...(await questionColumns(visit, event.id, held)),
       await mailStatusColumn(visit, held),
