@@ -47,6 +47,8 @@ story(
 
 story('at every address it answers as one that does not exist, in as many statements', async (world) => {
   const read = await reading(world, strangers);
+  // The first public page fills the caches of the site's frame.
+  for (const who of ['nobody', ...strangers]) await read.ask(who, '/contact');
   for (const { method, path } of money.filter((one) => one.path.startsWith('/financements/dossiers/:id')))
     for (const who of ['nobody', ...strangers]) {
       const ask = async (id: string) => {
