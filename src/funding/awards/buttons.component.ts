@@ -34,7 +34,7 @@ import { mayApprove } from '../payments/lists.component.tsx';
 import { paymentWords } from '../payments/messages.ts';
 import { readPaymentObstacles } from '../payments/queries.ts';
 import { recoverySteps } from '../recoveries/section.component.tsx';
-import { isReleasedByReport } from './overview.component.tsx';
+import { isReleasedByReport } from './release.rules.ts';
 import { reportingWords } from './reporting.messages.ts';
 
 /** Their links are beside what they change, and at the top only when they are the next step. */

@@ -20,7 +20,6 @@ import { type Award, finalReportDay, isImported, presentName } from '../model/ap
 import {
   acceptedReports,
   awardTotals,
-  needsClaim,
   stateOf,
   type TrancheNow,
   tranchesNow,
@@ -32,19 +31,11 @@ import { acceptedStartups } from '../model/startups.rules.ts';
 import { Recoveries } from '../recoveries/section.component.tsx';
 import { startupWords } from '../startups/messages.ts';
 import { holderReleaseWords, releaseWords, timelineWords } from './overview.messages.ts';
+import { isDue, nextPayment, releaseOf } from './release.rules.ts';
 import { TermFacts } from './summary.component.tsx';
 import { tabPath } from './tabs.component.tsx';
 
 type AwardReading = Reading & { readonly award: Award };
-
-function isDue({ state }: TrancheNow): boolean {
-  return state === 'payable' || state === 'ordered';
-}
-
-function nextPayment(award: Award): TrancheNow | undefined {
-  const tranches = tranchesNow(award);
-  return tranches.find(isDue) ?? tranches.find(({ balances }) => balances.committed > 0n);
-}
 
 function trancheStage(award: Award, tranche: TrancheNow, isAwaited: boolean, lang: Lang): Stage {
   const { rank, cents, state, paidOn, dueOn } = tranche;
@@ -94,19 +85,6 @@ function stagesOf(reading: AwardReading): Stage[] {
       .map((one) => trancheStage(award, one, one === awaited, lang)),
     ...finalReportStage(reading),
   ];
-}
-
-function releaseOf(award: Award, tranche: TrancheNow): keyof typeof releaseWords {
-  const { state, basis } = tranche;
-  if (state === 'payable' || state === 'ordered' || state === 'reported') return state;
-  if (award.agreedOn === null) return 'acceptance';
-  if (award.instrument === 'guarantee') return 'guarantee';
-  return basis && !needsClaim(award, tranche) ? basis : 'report';
-}
-
-export function isReleasedByReport(award: Award): boolean {
-  const next = nextPayment(award);
-  return next !== undefined && ['report', 'final'].includes(releaseOf(award, next));
 }
 
 function Timeline(reading: AwardReading): VNode {
