@@ -26,6 +26,7 @@ import { benchInstructionList } from './instruction-list.ts';
 import { benchJobMemory } from './job-memory.ts';
 import { benchLedger } from './ledger.ts';
 import { benchLedgerBalances, benchLedgerCrash, benchLedgerHistories } from './ledger-at-length.ts';
+import { benchMailing } from './mailing.ts';
 import { benchMatching } from './matching.ts';
 import { benchNetwork } from './network.ts';
 import { benchPageViews } from './page-views.ts';
@@ -71,6 +72,7 @@ const benches = {
   campaign: benchCampaign,
   hall: benchHall,
   crash: benchCrash,
+  mailing: benchMailing,
   'database-restarts': benchDatabaseRestarts,
   failover: benchFailover,
   'idle-memory': benchIdleMemory,

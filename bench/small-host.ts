@@ -56,7 +56,7 @@ async function measureCheckout(say: Say, cwd: string, rows: readonly string[][])
   }
 }
 
-function launchOf(cwd: string, data: string, more: readonly string[] = []): Launch {
+export function launchOf(cwd: string, data: string, more: readonly string[] = []): Launch {
   const args = [...options, ...more, 'bin/totem.mjs', 'start', '--data', data];
   return { node, args, cwd, env: { LOG_LEVEL: 'warn' }, ready: '/readyz' };
 }

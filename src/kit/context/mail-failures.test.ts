@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { hangUp, smtpServer } from '../../../test/harness/smtp-server.ts';
 import { type MailError, smtpMailer } from './mail.ts';
+import { remedyOf } from './mail-failures.ts';
 
 const message = { to: 'sender@relay.example', subject: 's', text: 't' };
 
@@ -81,6 +82,21 @@ const answers = {
     ['RCPT', '454 4.7.1 <a@example.org>: Relay access denied'],
     ['RCPT', '550 5.1.0 <totem@example.org>: Sender address rejected: User unknown'],
     ['RCPT', '554 5.7.1 Service unavailable; Client host [192.0.2.1] blocked using zen.spamhaus.org'],
+    ['RCPT', '554 5.7.1 <a@example.org>: Recipient address rejected: Access denied'],
+    ['RCPT', '550 5.7.1 <a@example.org>: Recipient address rejected: Access denied'],
+    ['RCPT', '554 5.7.1 <localhost[127.0.0.1]>: Client host rejected: Access denied'],
+    ['RCPT', '450 4.7.1 Client host rejected: address not found'],
+    ['DATA', '554 5.7.1 <DATA>: Data command rejected: Access denied'],
+    ['RCPT', '550 relay not permitted'],
+    ['RCPT', '550 Administrative prohibition'],
+    ['RCPT', '550 SMTP AUTH is required for message submission on port 587'],
+    [
+      'RCPT',
+      '550-Verification failed for <totem@example.org>\r\n550-No such user\r\n550 Sender verify failed',
+    ],
+    ['RCPT', '550 5.7.54 SMTP; Unable to relay recipient in non-accepted domain'],
+    ['MAIL', '530 5.7.57 SMTP; Client was not authenticated to send anonymous mail during MAIL FROM'],
+    ['RCPT', '553 sorry, that domain isn’t in my list of allowed rcpthosts (#5.7.1)'],
   ],
   permanent: [
     ['RCPT', '550 5.1.1 The email account that you tried to reach does not exist. - gsmtp'],
@@ -89,6 +105,11 @@ const answers = {
     ['RCPT', '550 5.1.10 RESOLVER.ADR.RecipientNotFound; Recipient not found by SMTP address lookup'],
     ['RCPT', '552 Mailbox quota exceeded'],
     ['RCPT', '550 <quota@sender.example>: Recipient address rejected: Access denied'],
+    ['RCPT', '550 5.4.1 Recipient address rejected: Access denied. AS(201806281)'],
+    ['RCPT', '550 5.7.1 <a@example.org>: Recipient address rejected: User unknown'],
+    ['RCPT', '550 5.7.133 RESOLVER.RST.SenderNotAuthenticatedForGroup; authentication required'],
+    ['RCPT', '550 Unrouteable address'],
+    ['.', '550 Administrative prohibition'],
     ['.', '552 Message size exceeds fixed limit'],
   ],
   temporary: [
@@ -112,6 +133,33 @@ test('the providers’ answers tell a quota and a refused sender from a refused 
     }
   server.close();
   assert.deepEqual(wrong, []);
+});
+
+test('a password goes to another machine only over verified TLS, whatever the URL asks', async () => {
+  const server = await smtpServer();
+  server.answer = (command) => (command === 'STARTTLS' ? '502 unknown command' : null);
+  // The same test server, under an address that Totem does not take for this machine's.
+  const url = server.url.replace('127.0.0.1', '[::ffff:127.0.0.1]');
+  for (const options of ['', '?ignoreTLS=true', '?requireTLS=false&opportunisticTLS=true'])
+    await assert.rejects(
+      smtpMailer(url + options, 'totem@example.org').send(message),
+      (error: MailError) => error.failure === 'configuration' && remedyOf(error.message) === 'encryption',
+    );
+  await smtpMailer(url.replace('totem:hunter2@', ''), 'totem@example.org').send(message);
+  server.close();
+  assert.ok(!server.commands.some((one) => one.startsWith('AUTH')));
+  assert.equal(server.delivered.length, 1);
+});
+
+test('each refusal of the settings has its remedy', () => {
+  for (const [answer, remedy] of [
+    ['unable to verify the first certificate', 'certificate'],
+    ['530 5.7.0 Must issue a STARTTLS command first', 'encryption'],
+    ['Invalid login: 535 5.7.8 Error: authentication failed', 'login'],
+    ['553 5.7.1 <totem@example.org>: Sender address rejected: not owned by user', 'sender'],
+    ['554 5.7.1 <sender@tls.example>: Relay access denied', 'access'],
+  ])
+    assert.equal(remedyOf(answer), remedy, answer);
 });
 
 test('the time during which the program is stalled does not count against the mail server', async () => {

@@ -27,8 +27,11 @@ const quotaStatus = /^(5\.4\.5|4\.7\.28|5\.1\.90|5\.7\.23[23])$/;
 const senderStatus =
   /^[45]\.(1\.[78]|2\.25[1-5]|7\.([89]|14|2[0-7]|30|57|6[04]|139|5(0[1-9]|1[15])|6\d\d|7[05]\d))$/;
 
-/** The address does not exist, or its mailbox is closed or full, or the message is too big. */
-const recipientStatus = /^[45]\.(1\.([1-46]|10)|2\.([1-4]|12[12])|3\.4)$/;
+/** The address does not exist, its mailbox is closed or full, the message is too big, or (Exchange) this recipient takes no outside mail. */
+const recipientStatus = /^[45]\.(1\.([1-46]|10)|2\.([1-4]|12[12])|3\.4|7\.1(2[1-9]|3[3-6]))$/;
+
+/** Postfix and Exim say what they refuse. The reason that follows may read like an unknown recipient's. */
+const namesSender = /(sender address|client host|helo command) rejected|sender verify failed/i;
 
 const sendingLimit = anyOf(
   /(sending|send|submission|relay|outgoing|outbound|daily|hourly|monthly) ?(\w+ )?(quota|limit|rate)/,
@@ -52,26 +55,42 @@ const otherLimit = anyOf(
 );
 
 const aboutSender = anyOf(
-  /relay|sender|send ?as|authenticat|credentials|client host|starttls|helo|\b(spf|dkim|dmarc|rdns|ptr)\b/,
+  /relay|rcpthosts|sender|send ?as|authenticat|smtp.?auth|credentials|client host|starttls|helo|\b(spf|dkim|dmarc|rdns|ptr)\b/,
   /(not |un)verified|verify your|from.? (address|header|domain)|(not (allowed|authori[sz]ed|permitted)) to send/,
   /(account|sending|domain|\bip\b).{0,50}(suspended|paused|blocked|disabled|locked|banned|not (yet )?activated)/,
   /(block|black|deny) ?list|spamhaus|reputation|outboundspam|not authori[sz]ed to perform/,
 );
 
-/** Null when the answer blames nobody in particular. */
-function blamed(response: string): 'quota' | 'sender' | 'recipient' | null {
-  const status = /^\d{3}[ -]#?([45]\.\d{1,3}\.\d{1,3})\b/.exec(response)?.[1] ?? '';
-  // An address or a link may hold any word, and a long answer repeats its codes on each line.
-  const words = response
+/** An address or a link may hold any word, and a long answer repeats its codes on each line. */
+function wordsOf(response: string): string {
+  return response
     .slice(0, 2000)
     .replace(/\s*\n\d{3}[ -]([45]\.\d+\.\d+ )?/g, ' ')
     .replace(/\S+@\S+|https?:\S+/g, '');
+}
+
+/**
+ * Postfix answers a client that has not logged in with `554 5.7.1 Recipient address rejected: Access denied`. Exchange Online has the
+ * same words for an unknown mailbox, with `5.4.1`. "Administrative prohibition" is Exim's default for any rule.
+ */
+function deniesAccess(status: string, words: string): boolean {
+  if (
+    !/access denied|permission denied|not (authori[sz]ed|permitted)|administrative prohibition/i.test(words)
+  )
+    return false;
+  return status === '' ? !/recipient/i.test(words) : /^[45]\.7\./.test(status);
+}
+
+/** Null when the answer blames nobody in particular. */
+function blamed(response: string, wasHandedOver: boolean): 'quota' | 'sender' | 'recipient' | null {
+  const status = /^\d{3}[ -]#?([45]\.\d{1,3}\.\d{1,3})\b/.exec(response)?.[1] ?? '';
+  const words = wordsOf(response);
   if (quotaStatus.test(status) || sendingLimit.test(words)) return 'quota';
-  if (senderStatus.test(status) || /^53\d/.test(response) || /sender address rejected/i.test(words))
-    return 'sender';
+  if (senderStatus.test(status) || /^53\d/.test(response) || namesSender.test(words)) return 'sender';
   if (recipientStatus.test(status) || aboutRecipient.test(words)) return 'recipient';
   if (otherLimit.test(words) || /^421[ -]4\.7\./.test(response)) return 'quota';
-  return aboutSender.test(words) ? 'sender' : null;
+  // Once the server has read the message, a bare refusal may be about its text.
+  return aboutSender.test(words) || (!wasHandedOver && deniesAccess(status, words)) ? 'sender' : null;
 }
 
 interface Verdict {
@@ -83,7 +102,7 @@ interface Verdict {
 export function classify(error: SmtpError, wasHandedOver: boolean): Verdict {
   const { message, code, command, response = '', responseCode = 0 } = error;
   if (wasHandedOver && responseCode < 400) return { failure: 'unconfirmed' };
-  const fault = blamed(response);
+  const fault = blamed(response, wasHandedOver);
   const affectsAll = responseCode >= 400 && !wasHandedOver && command !== 'RCPT TO' && command !== 'DATA';
   if (fault === 'quota') return { failure: 'quota', affectsAll };
   const badCertificate = code === 'ESOCKET' && /certificate|ssl|tls/i.test(message);
@@ -92,4 +111,21 @@ export function classify(error: SmtpError, wasHandedOver: boolean): Verdict {
   if (fault === 'sender') return { failure: 'configuration', affectsAll };
   if (responseCode < 500) return { failure: 'temporary', affectsAll };
   return { failure: affectsAll ? 'configuration' : 'permanent', affectsAll };
+}
+
+/** What the operator should correct after a `configuration` failure. */
+export type MailRemedy = 'certificate' | 'encryption' | 'sender' | 'login' | 'access';
+
+/** The first that matches wins. */
+const remedies: readonly (readonly [MailRemedy, RegExp])[] = [
+  ['certificate', /certificate/i],
+  ['encryption', /starttls|\b(tls|ssl)\b/i],
+  ['login', /invalid login|missing credentials|oauth|token/i],
+  ['sender', /sender|send ?as|from.? (address|header|domain)|not verified|\b(spf|dkim|dmarc)\b/i],
+];
+
+/** `answer` is the stored text of the failure. */
+export function remedyOf(answer: string): MailRemedy {
+  const words = wordsOf(answer);
+  return remedies.find(([, pattern]) => pattern.test(words))?.[0] ?? 'access';
 }

@@ -14,17 +14,23 @@ test('the default sender is at the public host', () => {
   for (const [url, sender] of cases) assert.equal(defaultSender(url), sender);
 });
 
-test('a start warns about SMTP without a public address, and about a password without TLS', () => {
+test('a start warns about SMTP without a public address, and about options that would expose a password', () => {
   const warned = (smtpUrl: string | null, publicUrl: string | null = 'https://example.org'): string =>
     mailWarnings({ smtpUrl, publicUrl })
       .map((one) => one.en)
       .join('\n');
   assert.equal(warned(null, null), '');
-  for (const safe of ['smtp://host', 'smtps://u:p@host', 'smtp://u:p@host?requireTLS=true', 'nonsense'])
+  for (const safe of [
+    'smtp://host',
+    'smtps://u:p@host',
+    'smtp://u:p@host',
+    'smtp://u:p@localhost?ignoreTLS=true',
+    'nonsense',
+  ])
     assert.equal(warned(safe), '');
   assert.match(warned('smtp://u:p@host?requireTLS=false'), /^SMTP_URL has a password/);
-  const both = warned('smtp://u:hunter2@host:587', null);
-  assert.match(both, /without PUBLIC_URL.*\n.*does not require TLS/);
+  const both = warned('smtp://u:hunter2@host:587?tls.rejectUnauthorized=false', null);
+  assert.match(both, /without PUBLIC_URL.*\n.*are ignored/);
   assert.doesNotMatch(both, /hunter2/);
 });
 

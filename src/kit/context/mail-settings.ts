@@ -28,6 +28,26 @@ export function isLocalUrl(url: string): boolean {
   return /^(localhost|127(\.\d+){3}|::1)$/.test(hostOf(url));
 }
 
+interface TlsOptions {
+  readonly requireTLS?: true;
+  readonly tls?: { readonly rejectUnauthorized: boolean };
+}
+
+/**
+ * A password or a token goes to another machine only over TLS with a verified certificate, whatever the URL asks. STARTTLS that is merely
+ * offered does not count: anybody on the way can remove the offer. Without a login, this machine's own server may have any certificate.
+ */
+export function tlsOptions(smtpUrl: string, hasToken: boolean): TlsOptions {
+  const hasLogin = hasToken || hasPassword(smtpUrl);
+  if (!isLocalUrl(smtpUrl)) return hasLogin ? { requireTLS: true, tls: { rejectUnauthorized: true } } : {};
+  return hasLogin || /[?&]tls\./.test(smtpUrl) ? {} : { tls: { rejectUnauthorized: false } };
+}
+
+/** Nodemailer reads some addresses that `URL` refuses. */
+function hasPassword(smtpUrl: string): boolean {
+  return URL.canParse(smtpUrl) ? new URL(smtpUrl).password !== '' : smtpUrl.includes('@');
+}
+
 /** The scope that Microsoft 365 requires with client credentials. */
 const microsoftScope = 'https://outlook.office365.com/.default';
 
@@ -73,8 +93,8 @@ const noPublicUrl: Said = {
 };
 
 const passwordWithoutTls: Said = {
-  fr: 'SMTP_URL contient un mot de passe sans exiger TLS : il peut circuler en clair. Utilisez smtps:// ou ajoutez ?requireTLS=true.',
-  en: 'SMTP_URL has a password but does not require TLS: it may be sent in clear text. Use smtps:// or add ?requireTLS=true.',
+  fr: 'SMTP_URL contient un mot de passe : ses options qui désactivent TLS ou la vérification du certificat sont ignorées. Voir « Mail » dans docs/CONFIGURATION.md.',
+  en: 'SMTP_URL has a password, so its options that turn off TLS or the check of the certificate are ignored. See “Mail” in docs/CONFIGURATION.md.',
 };
 
 /** What to tell the operator at start. No warning repeats the URL, which holds the password. */
@@ -85,16 +105,13 @@ export function mailWarnings(settings: {
   if (settings.smtpUrl === null) return [];
   return [
     ...(settings.publicUrl === null ? [noPublicUrl] : []),
-    ...(sendsPasswordInClear(settings.smtpUrl) ? [passwordWithoutTls] : []),
+    ...(asksForWeakerTls(settings.smtpUrl) ? [passwordWithoutTls] : []),
   ];
 }
 
-/** STARTTLS that is merely offered does not count: anybody on the way can remove the offer. */
-function sendsPasswordInClear(smtpUrl: string): boolean {
-  if (!URL.canParse(smtpUrl)) return false;
-  const { protocol, password, searchParams } = new URL(smtpUrl);
-  const isOn = (option: string): boolean => searchParams.get(option) === 'true';
-  return password !== '' && protocol !== 'smtps:' && !isOn('secure') && !isOn('requireTLS');
+function asksForWeakerTls(smtpUrl: string): boolean {
+  const weaker = /[?&]((ignoreTLS|opportunisticTLS)=true|(requireTLS|tls\.rejectUnauthorized)=false)/;
+  return hasPassword(smtpUrl) && !isLocalUrl(smtpUrl) && weaker.test(smtpUrl);
 }
 
 function hostOf(url: string): string {

@@ -2,7 +2,7 @@ import { createTransport, type SendMailOptions, type Transporter } from 'nodemai
 import { wallClock } from '../dates/clock.ts';
 import { classify, type MailFailure, type SmtpError } from './mail-failures.ts';
 import { type AccessToken, type MailOAuth, TokenError, tokenSource } from './mail-oauth.ts';
-import { greetingName, isLocalUrl, readSender } from './mail-settings.ts';
+import { greetingName, readSender, tlsOptions } from './mail-settings.ts';
 
 export interface Mail {
   /** One address, as data: a comma or a bracket in it never makes it two. */
@@ -55,8 +55,8 @@ interface MailerOptions {
 const oneAddress = /^[^\s@<>,;"]+@[^\s@<>,;"]+$/;
 
 /**
- * Sends by SMTP. `url` is `smtp://user:password@host:port` (encrypted by STARTTLS where the server offers it;
- * `?requireTLS=true` insists) or `smtps://…`; `from` is `Name <address>`. Messages share one connection, since
+ * Sends by SMTP. `url` is `smtp://user:password@host:port` or `smtps://…` (see `tlsOptions`);
+ * `from` is `Name <address>`. Messages share one connection, since
  * providers limit logins. Each is given up after a minute, so that a dead mail server holds back the queue and nothing else.
  */
 export function smtpMailer(
@@ -70,8 +70,8 @@ export function smtpMailer(
     createTransport({
       url,
       ...(name === null ? {} : { name }),
-      // A token is as good as a password: it leaves this machine encrypted or not at all.
-      ...(login === null ? {} : { auth: login.auth, requireTLS: !isLocalUrl(url) }),
+      ...(login === null ? {} : { auth: login.auth }),
+      ...tlsOptions(url, login !== null),
       pool: true,
       maxConnections: 1,
       idleTimeout: 10_000,
@@ -116,7 +116,9 @@ function mailErrorOf(error: SmtpError, { aborted }: AbortSignal, wasHandedOver: 
   if (error instanceof TokenError)
     return new MailError(error.message, error.isOutage ? 'temporary' : 'configuration', true);
   const { failure, affectsAll } = classify(error, wasHandedOver);
-  return new MailError(aborted ? 'No answer in time' : error.message, failure, affectsAll);
+  // Node suggests a flag of its own, which helps with few mail servers.
+  const answer = error.message.replace(/; if the root CA is installed.*/s, '');
+  return new MailError(aborted ? 'No answer in time' : answer, failure, affectsAll);
 }
 
 /** False when the server refused one recipient or one text: a list of dead addresses must not cost a login each. */

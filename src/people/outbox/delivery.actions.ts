@@ -3,6 +3,7 @@ import { type JournalEvent, record } from '#journal/record.ts';
 import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { MailError, type Mailer } from '#kit/context/mail.ts';
+import { remedyOf } from '#kit/context/mail-failures.ts';
 import type { MailAbout } from '#kit/context/mail-topic.ts';
 import { readOnly } from '#kit/db/database.ts';
 import type { MailFormat } from '#kit/formats/mail-markdown.ts';
@@ -21,10 +22,37 @@ import { mailParts } from './html-part.actions.ts';
 import type { FindLook, SenderLook } from './look.queries.ts';
 import { isSingleMessage, readAllowance } from './mailings/pace.queries.ts';
 import { hasLimit } from './mailings/pace.rules.ts';
+import { remedyWords } from './messages.ts';
 import { replyAddressOf, senderNameOf } from './sender.queries.ts';
 import type { OutboxTables } from './tables.ts';
 
-interface Claimed {
+interface Sender {
+  readonly replyTo: string | null;
+  readonly senderName: string;
+  readonly look: SenderLook | null;
+}
+
+/** `key` is the same for a mailing's messages that have one sender, and null for other mail. */
+type ReadSender = (reader: Pick<Ctx, 'db' | 'now'>, id: string, key: string | null) => Promise<Sender>;
+
+/** For one round, during which a mailing's sender is read once. */
+function senderReader(findLook: FindLook): ReadSender {
+  const known = new Map<string | null, Sender>();
+  return async (reader, id, key) => {
+    const sender = known.get(key) ?? {
+      replyTo: await replyAddressOf(reader, id),
+      senderName: await senderNameOf(reader, id),
+      look: await findLook(reader, id),
+    };
+    if (key !== null) known.set(key, sender);
+    return sender;
+  };
+}
+
+const senderKey = sql<string | null>`message.mailing_id::text
+  || row(message.mandate_id, message.organisation_id, message.office_role, message.reply_to)::text`;
+
+interface Claimed extends Sender {
   readonly id: string;
   readonly recipient: string;
   readonly subject: string;
@@ -35,9 +63,6 @@ interface Claimed {
   readonly about: readonly MailAbout[] | null;
   readonly format: MailFormat | null;
   readonly refusedAt: Date | null;
-  readonly replyTo: string | null;
-  readonly senderName: string;
-  readonly look: SenderLook | null;
   readonly attachment: MailAttachment | null;
 }
 
@@ -88,11 +113,12 @@ export function deliverOutbox(
   const signed: Ctx = { ...ctx, author: { kind: 'system', id: 'outbox', mandateId: null } };
   let isInDoubt = false;
   let allowance: number | undefined;
+  const readSender = senderReader(findLook);
   return deliverDue<Claimed>({
     claim: async () => {
       if (stopped?.aborted || !(await somethingDue(signed))) return null;
       allowance = allowance === undefined ? await readAllowance(ctx) : allowance - 1;
-      return claim(signed, { leastTriedFirst: isInDoubt, skipsMailings: allowance <= 0 }, log, findLook);
+      return claim(signed, { leastTriedFirst: isInDoubt, skipsMailings: allowance <= 0 }, log, readSender);
     },
     send: async (message) => {
       const error = await hand(ctx, mailer, message);
@@ -131,15 +157,25 @@ async function setAsideStaleMail(ctx: Ctx): Promise<void> {
   });
 }
 
+const pollSeconds = 2;
+
+/** So that a run ends well within a task's time limit. */
+const roundsMax = 10;
+
 export function mailTask(mailer: Mailer, findLook: FindLook): RecurringTask {
   let hasRun = false;
   return {
     name: 'outbox.mail',
-    every: { pollSeconds: 2 },
+    every: { pollSeconds },
     run: async (ctx, { log, signal }) => {
       if (!hasRun && (await somethingDue(ctx))) await setAsideStaleMail(ctx);
       hasRun = true;
-      return deliverOutbox(ctx, mailer, log, signal, findLook);
+      for (let round = 0; round < roundsMax; round += 1) {
+        const began = performance.now();
+        const { sent } = await deliverOutbox(ctx, mailer, log, signal, findLook);
+        // A round that outlasted the period has missed its poll. Waiting for the next one could halve the pace.
+        if (sent < perRoundMax || performance.now() - began < pollSeconds * 1000) return;
+      }
     },
   };
 }
@@ -163,7 +199,7 @@ async function claim(
   ctx: Ctx,
   { leastTriedFirst, skipsMailings }: { leastTriedFirst: boolean; skipsMailings: boolean },
   log: Log,
-  findLook: FindLook,
+  readSender: ReadSender,
 ): Promise<Claimed | null> {
   const at = ctx.now();
   const claimed = await record<Claimed | null, never>(ctx, [], async (tx) => {
@@ -207,15 +243,11 @@ async function claim(
       .whereRef('message.id', '=', 'due.id')
       .returning(['message.id', 'message.recipient', 'message.subject', 'message.body', 'message.attempts'])
       .returning(['message.created_at as createdAt', 'message.bulk', 'message.refused_at as refusedAt'])
-      .returning(['message.attachment', 'message.about', 'message.format'])
+      .returning(['message.attachment', 'message.about', 'message.format', senderKey.as('senderKey')])
       .executeTakeFirst();
     if (!message) return ok(null);
     const reader = { db: readOnly(tx), now: ctx.now };
-    const [replyTo, senderName] = [
-      await replyAddressOf(reader, message.id),
-      await senderNameOf(reader, message.id),
-    ];
-    return ok({ ...message, replyTo, senderName, look: await findLook(reader, message.id) });
+    return ok({ ...message, ...(await readSender(reader, message.id, message.senderKey)) });
   });
   return claimed.ok ? claimed.value : null;
 }
@@ -302,6 +334,8 @@ async function markFailed(ctx: Ctx, message: Claimed, { error, pauses }: Refusal
     attempts,
     retryAt,
     error: withoutAddresses(answer),
+    // While no mail leaves, the administrator may be unable to sign in and read it on the page.
+    ...(failure === 'configuration' && { remedy: remedyWords[remedyOf(answer)].en }),
   });
   await record<null, never>(
     ctx,

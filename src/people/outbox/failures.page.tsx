@@ -52,7 +52,7 @@ export const showFailedMail: Screen = async (visit) => {
         {/^\d{1,6}$/.test(queued) && (
           <Notice kind="info" role="status" text={ifMailed(visit, w.queued(Number(queued)))} />
         )}
-        <PauseNotice lang={lang} pause={pause} />
+        <PauseNotice lang={lang} pause={pause} showsRemedy />
         {(delayed.total > 0 ||
           causes.some((one) => !['permanent', 'unconfirmed', 'stale'].includes(one.failure))) && (
           <resendForm.Form visit={visit} thing={null} button={w.resendAll} intro={w.resendAllHint} />

@@ -124,6 +124,8 @@ export async function listCauses(ctx: Pick<Ctx, 'db' | 'now'>, among: RawBuilder
 export interface Pause {
   readonly failure: Failure;
   readonly until: Date;
+  /** The mail server's. */
+  readonly answer: string;
 }
 
 /** Why these messages wait, if it is the sender's fault. */
@@ -133,7 +135,7 @@ export async function findPause(
 ): Promise<Pause | null> {
   const now = ctx.now();
   const { rows } = await sql<Pause>`
-    select failure, greatest(next_attempt_at, ${now}) as until from people.outbox_message
+    select failure, greatest(next_attempt_at, ${now}) as until, last_error as answer from people.outbox_message
     where ${among} and ${hasFailed(now, false)} and state = 'waiting' and failure in ('quota', 'configuration')
     order by next_attempt_at desc limit 1`.execute(ctx.db);
   return rows[0] ?? null;

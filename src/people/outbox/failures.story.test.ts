@@ -8,6 +8,7 @@ import { onPeople, type World } from '../../../test/harness/world.ts';
 import { addMessage } from '../writes.ts';
 import { deliverOutbox } from './delivery.actions.ts';
 import { countMail } from './failures.queries.ts';
+import { remedyWords } from './messages.ts';
 
 const token = 'T'.repeat(43);
 
@@ -69,7 +70,7 @@ onPeople(
 );
 
 onPeople('a refused login drops no mail, however long it lasts, and is tried once a round', async (world) => {
-  const { server, deliver } = await withMail(
+  const { server, logged, deliver } = await withMail(
     world,
     'a@exemple.invalid',
     'b@exemple.invalid',
@@ -89,6 +90,8 @@ onPeople('a refused login drops no mail, however long it lasts, and is tried onc
     list.text,
     /rejects this site’s settings.*535 5\.7\.8.*Next attempt on 9 December 2026 at 11:00/,
   );
+  assert.ok(list.text.includes(remedyWords.login.en));
+  assert.equal(logged[0]?.['remedy'], remedyWords.login.en);
   server.answer = () => null;
   await administrator.submit(list, 'Retry all temporary failures');
   assert.deepEqual(await deliver(), { sent: 3, failed: 0 });

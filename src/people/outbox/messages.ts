@@ -1,4 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
+import type { MailRemedy } from '#kit/context/mail-failures.ts';
 import { signInWords } from '../core/messages.ts';
 import type { Failure } from './delivery.rules.ts';
 
@@ -163,5 +164,29 @@ export const failureWords: Readonly<Record<Failure, Said>> = {
   expired: {
     fr: 'Le lien du message a expiré avant son envoi. Il faut en demander un nouveau.',
     en: 'The link in this message expired before it could be sent. The recipient needs to request a new one.',
+  },
+};
+
+/** For whoever operates the site, on the administrator's page and in the log. */
+export const remedyWords: Readonly<Record<MailRemedy, Said>> = {
+  certificate: {
+    fr: 'Le certificat du serveur de courriel n’a pas pu être vérifié. Dans SMTP_URL, utilisez le nom qu’il porte. S’il est autosigné ou vient d’une autorité privée, indiquez son fichier PEM ou celui de l’autorité dans NODE_EXTRA_CA_CERTS. S’il a expiré, renouvelez-le. Redémarrez ensuite Totem.',
+    en: 'The mail server’s certificate could not be verified. In SMTP_URL, use the name that it bears. If it is self-signed or comes from a private authority, name its PEM file or the authority’s in NODE_EXTRA_CA_CERTS. If it has expired, renew it. Then restart Totem.',
+  },
+  encryption: {
+    fr: 'La connexion n’a pas pu être chiffrée, et Totem n’envoie pas de mot de passe en clair à une autre machine. Dans SMTP_URL, utilisez smtp:// avec le port 587 ou smtps:// avec le port 465, sans ignoreTLS, puis redémarrez Totem.',
+    en: 'The connection could not be encrypted, and Totem sends no password to another machine in clear text. In SMTP_URL, use smtp:// with port 587 or smtps:// with port 465, without ignoreTLS, then restart Totem.',
+  },
+  login: {
+    fr: 'Le serveur de courriel refuse l’identifiant. Corrigez l’utilisateur et le mot de passe de SMTP_URL, ou les variables SMTP_OAUTH_, puis redémarrez Totem.',
+    en: 'The mail server refuses the login. Correct the user and password in SMTP_URL, or the SMTP_OAUTH_ variables, then restart Totem.',
+  },
+  sender: {
+    fr: 'Le serveur de courriel refuse l’expéditeur. Mettez dans MAIL_FROM une adresse que ce compte a le droit d’utiliser, puis redémarrez Totem.',
+    en: 'The mail server refuses the sender. Set MAIL_FROM to an address that this account may use, then restart Totem.',
+  },
+  access: {
+    fr: 'Le serveur de courriel refuse d’envoyer pour ce site. Ajoutez un identifiant à SMTP_URL (smtp://utilisateur:motdepasse@serveur:587) et redémarrez Totem, ou demandez à qui gère ce serveur d’autoriser cette machine.',
+    en: 'The mail server refuses to send for this site. Add a login to SMTP_URL (smtp://user:password@host:587) and restart Totem, or ask whoever runs that server to allow this machine.',
   },
 };

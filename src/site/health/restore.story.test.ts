@@ -6,8 +6,10 @@ import { ok } from '#kit/base/result.ts';
 import { siteMaySendUnasked } from '#kit/context/site-mode.ts';
 import { frameWords } from '#kit/http/messages.ts';
 import { deliverOutbox } from '#people/outbox/delivery.actions.ts';
+import { mailingWords } from '#people/outbox/mailing.messages.ts';
 import { addMessage } from '#people/writes.ts';
 import { membersPath } from '#register/memberships/rules.ts';
+import { editWords } from '#register/persons/edit.messages.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { apiAs } from '../../../test/harness/api-client.ts';
 import { filesFolder } from '../../../test/harness/files-folder.ts';
@@ -218,3 +220,35 @@ onEmpty(
     assert.deepEqual([await leftOn('2026-12-27'), await leftOn('2026-12-29')], [[copy, own], [own]]);
   },
 );
+
+for (const mode of ['unconfirmed', 'live', 'copy'] as const)
+  onPeople(`a restored site that is ${mode} sends no scheduled mailing by itself`, async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    await saveForm(
+      lead,
+      '/territoire/personnes/nouvelle',
+      { email: 'a@courrier.invalid', consentText: 'Forum' },
+      editWords.add.fr,
+    );
+    const form = (await lead.get('/territoire/personnes/selection/courriel?selection=tout')).form(
+      mailingWords.send,
+    );
+    await lead.send(form, {
+      subject: 'Lettre',
+      text: 'Bonjour',
+      when: 'later',
+      sendDay: '24/11/2026',
+      sendHour: '9h',
+    });
+    await modeAt(world, first);
+    world.at('2026-11-24T07:00:00Z');
+    await restore(world);
+    assert.equal((await settleSiteMode(world.ctx, first, mode === 'unconfirmed' ? null : mode)).mode, mode);
+    world.at('2026-11-24T08:00:30Z');
+    await runTask(world, 'outbox.mailings');
+    assert.partialDeepStrictEqual(await storedRow(world, 'people.mailing'), {
+      state: 'held',
+      hold: 'restored',
+    });
+    assert.deepEqual(await storedRows(world, 'people.outbox_message', { subject: 'Lettre' }), []);
+  });

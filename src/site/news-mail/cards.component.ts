@@ -119,31 +119,37 @@ export async function readDoubtfulLinks(ctx: Ctx, urls: readonly string[]): Prom
   return links;
 }
 
-/** The postal address is the letterhead's, or else that of the legal notice for the site at `/`. */
-async function mailingDetails(ctx: Ctx, recipient: string, urls: readonly string[]): Promise<MailingDetails> {
-  const territory = present(ctx.territory, 'a mailing has a territory');
-  const state = await siteState(ctx);
-  const legal = isRoot(state, territory) ? state.legal.contacts?.address : undefined;
-  return {
-    slug: territory.slug,
-    postalAddress: (await letterheadAt(ctx, territory.id)).address || legal || null,
-    isSubscriber: await isSubscriber(ctx, recipient),
-    cards: await readCards(ctx, urls),
-  };
+interface MailingSender {
+  readonly territory: NonNullable<Ctx['territory']>;
+  readonly postalAddress: string | null;
 }
 
-/** A territory's look, which also reads what its mailings need. */
+/** The postal address is the letterhead's, or else that of the legal notice for the site at `/`. */
+async function readMailingSender(ctx: Ctx, territoryId: string): Promise<MailingSender> {
+  const territory = present(await findScope(ctx, 'territory', territoryId), 'a look has a territory');
+  const scoped = { ...ctx, territory };
+  const state = await siteState(scoped);
+  const legal = isRoot(state, territory) ? state.legal.contacts?.address : undefined;
+  return { territory, postalAddress: (await letterheadAt(scoped, territory.id)).address || legal || null };
+}
+
+/** A territory's look, which also reads what its mailings need. The outbox keeps it for one round. */
 export async function mailingLookOf(reader: Pick<Ctx, 'db'>, messageId: string): Promise<SenderLook | null> {
   const look = await senderLookOf(reader, messageId);
   if (!look) return null;
+  let sender: MailingSender | undefined;
   return {
     ...look,
-    mailing: async (ctx, recipient, urls) => {
-      const territory = present(
-        await findScope(ctx, 'territory', look.territoryId),
-        'a look has a territory',
-      );
-      return mailingDetails({ ...ctx, territory }, recipient, urls);
+    mailing: async (ctx, recipient, urls): Promise<MailingDetails> => {
+      sender ??= await readMailingSender(ctx, look.territoryId);
+      const { territory, postalAddress } = sender;
+      const scoped = { ...ctx, territory };
+      return {
+        slug: territory.slug,
+        postalAddress,
+        isSubscriber: await isSubscriber(scoped, recipient),
+        cards: await readCards(scoped, urls),
+      };
     },
   };
 }
