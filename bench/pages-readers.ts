@@ -47,6 +47,7 @@ const notPages = [
   '/territoire/logos/:id',
   '/actualites/:slug/images/:id',
   '/pages/texte/illustrations/:id',
+  '/site/illustrations/:id',
   '/pages/:slug/images/:id',
   '/images/:hash',
   '/candidatures/:slug/dossier/pieces/:id',

@@ -33,7 +33,7 @@ export async function citizenReadsWhy(street: Street): Promise<void> {
   await citizen.reads('Unanimité moins deux abstentions.', 'non connu');
   await citizen.follows('Actualités', menuOf(citizen));
   await citizen.heading('Grenoble parmi les neuf premières métropoles labellisées');
-  const feed = await citizen.fetches('S’abonner (Atom)');
+  const feed = await citizen.fetches('Flux Atom');
   assert.match(feed.type, /atom/);
   assert.match(feed.text, /<title>Grenoble parmi les neuf/);
 }

@@ -22,6 +22,9 @@ onPeople('an event has an address made from its title, and keeps every earlier o
   assert.equal(await rename('Forum'), 'forum');
   for (const address of [first.id, 'l-apero-du-coeur', 'forum'])
     assert.equal(await canonical(address), 'forum');
+  const preview = (address: string) => visitor.download(`/apercu.png?page=/agenda/${address}`);
+  for (const address of [first.id, 'l-apero-du-coeur'])
+    assert.ok((await preview(address)).equals(await preview('forum')), address);
   assert.ok((await uid())?.includes(first.id));
   const others = [
     await add('L’apéro du cœur'),

@@ -6,6 +6,7 @@ import { whenText } from '../core/schedule.rules.ts';
 async function events({ ctx }: SearchReader): Promise<Entry[]> {
   return (await publicEvents(ctx)).map((event) => ({
     path: publicEventPath(event),
+    formerPaths: [event.id, ...event.formerSlugs].map((slug) => publicEventPath({ slug })),
     title: inBoth((lang) => eventIn(event, lang).title),
     detail: inBoth((lang) => [whenText(event, lang), publicPlace(event, lang)].filter(Boolean).join(' · ')),
     text: [event.description, event.descriptionEn].filter(Boolean).join('\n'),

@@ -16,7 +16,7 @@ export async function readEvents(
   which: RawBuilder<unknown> = sql`true`,
 ): Promise<TerritoryEvent[]> {
   const { rows } = await sql<TerritoryEvent>`
-    select e.id, e.slug, e.state, ${selectFields(eventFields, 'e')}, revision, updated_at as "updatedAt", counts.*,
+    select e.id, e.slug, e.former_slugs as "formerSlugs", e.state, ${selectFields(eventFields, 'e')}, revision, updated_at as "updatedAt", counts.*,
       picture, reminded_for::text as "remindedFor"
     from events.event as e, lateral (
       select count(seat)::int as registered, count(*) filter (where r.state = 'waiting')::int as waiting,

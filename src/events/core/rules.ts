@@ -20,6 +20,7 @@ export interface TerritoryEvent extends EventValues {
   readonly id: string;
   /** The end of its public address. */
   readonly slug: string;
+  readonly formerSlugs: readonly string[];
   readonly state: 'draft' | 'published' | 'cancelled';
   readonly revision: number;
   readonly updatedAt: Date;

@@ -21,6 +21,8 @@ export type ResultKind = (typeof resultKinds)[number];
 /** A page, as the sitemap, the search and a link preview describe it. */
 export interface Entry extends InArea {
   readonly path: string;
+  /** Earlier paths that still open it. */
+  readonly formerPaths?: readonly string[];
   /** The path has its own territory's prefix, and takes none from the site that is searched. */
   readonly isFullPath?: boolean;
   /** Whose it is, for a kind that is not read by site. */

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { frameWords } from '#kit/http/messages.ts';
+import { siteWords } from '#site/posts/messages.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { outbox, storedMail, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { onPeople } from '../../../test/harness/world.ts';
@@ -50,7 +51,8 @@ onPeople(
       receiptWords.listing.subject.fr,
     );
 
-    await send({ wish: 'news', email: 'cy@thau.invalid' });
+    const fromNews = await visitor.follow(await visitor.get('/actualites'), siteWords.subscribe);
+    await visitor.send(fromNews.form(w.send), { email: 'cy@thau.invalid' });
     assert.match((await storedMail(world, { to: 'cy@thau.invalid' })).body, /territoire\/rejoindre\//);
     assert.equal((await storedRows(world, 'register.submission')).length, 2);
   },

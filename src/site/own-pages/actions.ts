@@ -104,7 +104,7 @@ export async function createPage(
 export async function placePage(
   ctx: Ctx,
   viewer: Viewer,
-  { id }: Post,
+  { id, placement: former }: Post,
   { address, placement, once }: Pick<PageDraft, 'address' | 'placement' | 'once'>,
   corrected?: { readonly number: number; readonly texts: PageDraft },
 ): Outcome {
@@ -118,6 +118,7 @@ export async function placePage(
           sort_order = case when placement = ${placement} then sort_order else ${lastPlace} end
         where id = ${id} and kind = 'page' returning id`.execute(tx);
       found(rows[0]);
+      if (placement !== former) await forgetShownChoice(tx, ofSite, id);
       if (corrected)
         await storeVersion(tx, id, corrected.number + 1, { ...corrected.texts, source: null }, ctx.now());
       await sql`delete from site.page_address
@@ -125,6 +126,17 @@ export async function placePage(
       return addAddress(tx, ofSite, id, address);
     },
   });
+}
+
+/** What the menus' editor showed or hid would otherwise outrank the page's new placement. Its name and its rank stay. */
+async function forgetShownChoice(tx: Tx, ofSite: RawBuilder<boolean>, id: string): Promise<void> {
+  for (const menu of ['header', 'footer'])
+    await sql`update site.identity set content = jsonb_set(content, array['menus', ${menu}::text], (
+        select jsonb_agg(case when choice ->> 'key' = ${id} then choice - 'isShown' else choice end order by rank)
+        from jsonb_array_elements(content -> 'menus' -> ${menu}::text) with ordinality as choices (choice, rank)))
+      where ${ofSite} and content -> 'menus' -> ${menu}::text @> ${JSON.stringify([{ key: id }])}::jsonb`.execute(
+      tx,
+    );
 }
 
 /** The constraint holds within one owner. The site at `/` also has the instance's pages, which the look-up covers. */

@@ -19,7 +19,7 @@ interface PagePost {
   readonly documents: readonly { readonly id: string; readonly title: Said; readonly bytes: number }[];
 }
 
-const ids = { text: 'texte', images: 'images', documents: 'documents' } as const;
+export const postSectionIds = { text: 'texte', images: 'images', documents: 'documents' } as const;
 
 function hashOf({ fr, en }: Said): string {
   return sha256(JSON.stringify([fr, en]));
@@ -38,8 +38,8 @@ export function withPost(stored: PageContent | undefined, post: PagePost): PageC
     sections = sections.map((one) => (one.id === id ? { ...one, ...to(one) } : one));
   };
   if (seen?.body !== parts.body && post.body.fr !== '') {
-    if (!has(ids.text)) sections = [{ id: ids.text, kind: 'text' }, ...sections];
-    change(ids.text, () => ({ text: post.body, syntax: undefined, pictures: undefined }));
+    if (!has(postSectionIds.text)) sections = [{ id: postSectionIds.text, kind: 'text' }, ...sections];
+    change(postSectionIds.text, () => ({ text: post.body, syntax: undefined, pictures: undefined }));
   }
   const pictures = post.images.map(
     ({ id, sha256: hash, width, height, alt, credit }): PageImage => ({
@@ -51,8 +51,9 @@ export function withPost(stored: PageContent | undefined, post: PagePost): PageC
     }),
   );
   const gained = pictures.filter((one) => !seen?.images.includes(one.id));
-  if (gained.length > 0 && !has(ids.images)) sections = [...sections, { id: ids.images, kind: 'gallery' }];
-  change(ids.images, ({ images = [] }) => ({
+  if (gained.length > 0 && !has(postSectionIds.images))
+    sections = [...sections, { id: postSectionIds.images, kind: 'gallery' }];
+  change(postSectionIds.images, ({ images = [] }) => ({
     images: [...images, ...gained].flatMap((image) => {
       const path = pictures.find((one) => one.id === image.id)?.path;
       return image.path && !path ? [] : { ...image, path };
@@ -64,7 +65,7 @@ export function withPost(stored: PageContent | undefined, post: PagePost): PageC
     bytes,
   }));
   if (documents.length > 0 && !sections.some((one) => one.kind === 'documents'))
-    sections = [...sections, { id: ids.documents, kind: 'documents' }];
+    sections = [...sections, { id: postSectionIds.documents, kind: 'documents' }];
   return {
     heading: { ...stored?.heading, ...(seen?.title !== parts.title && { title: post.title }) },
     sections: sections.map((one) => (one.kind === 'documents' ? { ...one, documents } : one)),
@@ -74,7 +75,7 @@ export function withPost(stored: PageContent | undefined, post: PagePost): PageC
 
 /** What the post holds once this content is published. */
 export function publishedPost(content: PageContent, post: PagePost): Omit<PagePost, 'path' | 'documents'> {
-  const { text, syntax } = content.sections.find((one) => one.id === ids.text) ?? {};
+  const { text, syntax } = content.sections.find((one) => one.id === postSectionIds.text) ?? {};
   const plain = (source = ''): string => (syntax ? asSyntax1(source, () => '').trim() : source);
   const shown = content.sections.flatMap((one) => one.images ?? []);
   const [fr, en] = [plain(text?.fr), plain(text?.en)];

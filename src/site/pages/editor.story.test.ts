@@ -2,13 +2,15 @@ import assert from 'node:assert/strict';
 import sharp from 'sharp';
 import { routes } from '#app/routes.ts';
 import { leadOfNewTerritory } from '../../../test/harness/site-steps.ts';
+import { storedRow } from '../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { sectionNames, editorWords as w } from '../core/editor.messages.ts';
+import { menuPaths } from '../core/menu.rules.ts';
 import { pages } from '../core/page.rules.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
 import { ownPageWords } from '../own-pages/messages.ts';
-import { addPagePath } from '../own-pages/paths.rules.ts';
+import { addPagePath, pageListPath } from '../own-pages/paths.rules.ts';
 import { siteWords } from '../posts/messages.ts';
 import { uploadRefusals } from './messages.ts';
 
@@ -232,4 +234,54 @@ onPeople('a text takes a table and a picture, and a program’s text stays as it
   assert.deepEqual([texts(home, 'main td'), sources(home)], [['Bureau', '90'], [image]]);
   assert.equal((await visitor.raw(image)).status, 200);
   home.shows('| Tarif | Prix |');
+});
+
+onPeople('the programme’s and the legal pages take a picture in a text', async (world) => {
+  for (const [mandate, name] of [
+    ['programme-office', 'programme'],
+    ['administrator', 'legal'],
+  ] as const) {
+    const team = await world.enter(`mandate/${mandate}`);
+    const page = await team.get(`${pages[name].editor}/ajouter/text`);
+    const body = new FormData();
+    body.set('file', await picture('salle.png', 'teal'));
+    const address = page.root.querySelector('[data-rich-text]')?.getAttribute('data-images') ?? '';
+    const sent = await team.raw(address, { method: 'POST', body });
+    assert.ok(sent.ok, `${name}: ${sent.status}`);
+    const { id } = (await sent.json()) as { id: string };
+    assert.equal((await team.raw(`${address}/${id}`)).status, 200);
+    await team.send(page.form(w.save), { textFr: `![La salle](image:${id})` });
+    assert.ok(
+      (await team.get(`${pages[name].editor}/apercu`)).root.querySelector('img[alt="La salle"]'),
+      name,
+    );
+  }
+});
+
+onPeople('a long text that a released form stored can be corrected in the editor', async (world) => {
+  const team = await world.enter('mandate/territory-editor');
+  const bodyFr = 'Un article des statuts. '.repeat(1000).trim();
+  await team.post(pageListPath, { act: 'save', titleFr: 'Statuts', bodyFr, placement: 'menu' });
+  const editor = `${pageListPath}/${(await storedRow(world, 'site.post', { address: 'statuts' })).id}`;
+  const form = (await team.get(`${editor}/sections/texte`)).form(w.save);
+  await team.send((await team.send(form, { textFr: `${bodyFr} Annexe.` })).form(w.publish));
+  (await world.visitor().get('/pages/statuts')).shows('Annexe.');
+});
+
+onPeople('a page’s new placement replaces what the menus’ editor chose for it', async (world) => {
+  const team = await world.enter('mandate/territory-editor');
+  const editor = await addPage(team, 'Statuts');
+  await team.send((await team.get(editor)).form(w.publish));
+  const save = async (answers) => team.send((await team.get(`${editor}/adresse`)).form(w.save), answers);
+  const isInMenu = async () => texts(await world.visitor().get('/'), '.site-nav a').includes('Statuts');
+  const move = (way) => team.post(menuPaths.header, { act: 'move', entry: editor.split('/').at(-1), way });
+  await move('hide');
+  await save({ address: 'nos-statuts' });
+  assert.equal(await isInMenu(), false);
+  await move('show');
+  await save({ placement: 'footer' });
+  assert.equal(await isInMenu(), false);
+  await move('hide');
+  await save({ placement: 'menu' });
+  assert.equal(await isInMenu(), true);
 });

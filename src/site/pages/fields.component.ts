@@ -29,6 +29,7 @@ import {
   type SectionSource,
   sourceMarks,
 } from '../core/page.rules.ts';
+import { postSectionIds } from './added.rules.ts';
 import { isLeftoverTranslation } from './defaults.rules.ts';
 
 /** The names of the indicators that a section may show, by slug. */
@@ -221,7 +222,8 @@ export function sectionFields(
     hint: w.textHint,
     lines: isWritten(kind) ? 10 : 3,
     markdown: true,
-    max: 20_000,
+    // An added page's text had no limit in release 0.9.
+    max: section.id === postSectionIds.text ? Infinity : 20_000,
   });
   const actors = actorsField(visit, section);
   const slug = ask.choice(w.shownIndicator, indicators, { prompt: formWords.choose });

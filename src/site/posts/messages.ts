@@ -4,7 +4,8 @@ import { photoRefusals } from '#kit/fields/image.messages.ts';
 export const siteWords = {
   posts: { fr: 'Actualités', en: 'News' },
   postsLead: { fr: 'Les annonces de l’équipe.', en: 'News from the team.' },
-  feed: { fr: 'S’abonner (Atom)', en: 'Subscribe (Atom)' },
+  subscribe: { fr: 'Recevoir nos actualités', en: 'Get our news' },
+  feed: { fr: 'Flux Atom', en: 'Atom feed' },
   writeFirst: { fr: 'Rédiger la première actualité', en: 'Write the first news item' },
   noPost: { fr: 'Aucune actualité pour l’instant', en: 'No news yet' },
   noPostHint: {

@@ -59,6 +59,7 @@ export const showPosts: Screen = async (visit) => {
   const posts = await listPosts(visit.ctx, { limit: pageSize, offset: (number - 1) * pageSize });
   const writes = await canEdit(visit, 'post.write');
   const withdrawn = await unpublishedPosts(visit, pageSize);
+  const { subscribePath, joinPath } = visit.site;
   return page(visit, {
     title: w.posts,
     description: w.postsLead,
@@ -68,6 +69,9 @@ export const showPosts: Screen = async (visit) => {
     actions: [
       writes && { path: '/actualites/nouvelle', label: w.write, main: true },
       writes && { path: postListPath, label: w.manage },
+      !writes &&
+        subscribePath &&
+        joinPath && { path: `${joinPath}?souhait=news`, label: w.subscribe, main: true },
       { path: '/actualites.atom', label: w.feed },
     ],
     body: (

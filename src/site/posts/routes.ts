@@ -16,7 +16,12 @@ import {
 } from './posts.page.tsx';
 import { bulkScreens, bulkSteps, deleteScreens, postList, showPostList } from './team-list.page.tsx';
 import { postListPath } from './text.rules.ts';
-import { postTextPicture, showTextPicture, textPicturesPath } from './text-pictures.page.ts';
+import {
+  instancePicturesPath,
+  postTextPicture,
+  showTextPicture,
+  textPicturesPath,
+} from './text-pictures.page.ts';
 
 const steady = { steady: true } as const;
 const writers = those(sitePermissions, 'post.write');
@@ -39,6 +44,8 @@ export const postsRoutes: readonly Route[] = [
   ...form('/actualites/:slug/images', writers, addImageScreens),
   at('GET', '/actualites/:slug/images/:id', everybody(), showPostImage),
   ...form('/actualites/:slug/images/:id/retrait', writers, removeImageScreens),
-  at('POST', textPicturesPath, editors, postTextPicture, { upload: true }),
-  at('GET', `${textPicturesPath}/:id`, editors, showTextPicture),
+  ...[textPicturesPath, instancePicturesPath].flatMap((path) => [
+    at('POST', path, editors, postTextPicture, { upload: true }),
+    at('GET', `${path}/:id`, editors, showTextPicture),
+  ]),
 ];

@@ -11,10 +11,13 @@ import { addTextPicture } from './images.actions.ts';
 import { readTextPictures } from './text-pictures.queries.ts';
 
 export const textPicturesPath = '/pages/texte/illustrations';
+/** For the instance's own pages, such as the programme's. The path above is a territory's. */
+export const instancePicturesPath = '/site/illustrations';
 
 /** As a form's `data`, it gives tables and pictures to the form's editors. */
-export function richEditorData({ href }: Visit): Record<string, string> {
-  return { 'rich-text': '', images: href(textPicturesPath), 'image-bytes': String(photoLimits.maxBytes) };
+export function richEditorData({ ctx, href }: Visit): Record<string, string> {
+  const images = href(ctx.territory ? textPicturesPath : instancePicturesPath);
+  return { 'rich-text': '', images, 'image-bytes': String(photoLimits.maxBytes) };
 }
 
 export const postTextPicture: Screen = async (visit) => {

@@ -56,7 +56,10 @@ export async function findEntry(
   const hasRoute = ({ routes }: Pick<PageKind, 'routes'>): boolean =>
     routes.some((route) => matchesRoute(route, path));
   const kind = kindsOf(declared).find(hasRoute);
-  if (kind) return (await entriesOf(kind, visitor(ctx))).find((one) => splitScope(one.path).path === path);
+  if (kind)
+    return (await entriesOf(kind, visitor(ctx))).find(
+      (one) => splitScope(one.path).path === path || one.formerPaths?.includes(path),
+    );
   return declared
     .flatMap((one) => one.largeKinds ?? [])
     .find(hasRoute)

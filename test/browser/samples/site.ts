@@ -10,6 +10,7 @@ export const siteSamples: Readonly<Record<string, string | null>> = {
   // The example's posts have no image.
   '/actualites/:slug/images/:id': null,
   '/pages/texte/illustrations/:id': null,
+  '/site/illustrations/:id': null,
   '/actualites/:slug/images/:id/retrait': null,
   // The example's team has added no page.
   '/pages/:slug': null,
