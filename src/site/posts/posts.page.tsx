@@ -70,8 +70,11 @@ export const showPosts: Screen = async (visit) => {
       writes && { path: '/actualites/nouvelle', label: w.write, main: true },
       writes && { path: postListPath, label: w.manage },
       !writes &&
-        subscribePath &&
-        joinPath && { path: `${joinPath}?souhait=news`, label: w.subscribe, main: true },
+        Boolean(subscribePath && joinPath) && {
+          path: `${joinPath}?souhait=news`,
+          label: w.subscribe,
+          main: true,
+        },
       { path: '/actualites.atom', label: w.feed },
     ],
     body: (
