@@ -123,7 +123,7 @@ export function BreakdownTable({
   return (
     <section id="tableau" class="stack">
       <h2>{w.where}</h2>
-      <nav class="no-print" aria-label={w.groupBy}>
+      <nav class="list-views no-print" aria-label={w.groupBy}>
         <ul class="view-tabs">
           {groupings.map((par) => (
             <li key={par}>

@@ -52,8 +52,9 @@ onEmpty('one form sets up a site, its organisations and a checklist that ticks i
     'Inviter vos',
   ])
     await anna.follow(step, 'Mon espace');
-  await anna.follow('Compléter les mentions légales', 'Modifier');
+  await anna.follow('Compléter les mentions légales', 'Éditeur et direction de la publication');
   await anna.submit('Enregistrer', { 'Texte, en français': 'Association Armor, à Lannion' });
+  await anna.submit('Publier');
   assert.match((await visitor.get('/en/mentions-legales')).text, /director Association Armor/);
   await anna.follow('Mon espace');
   assert.doesNotMatch(anna.text, /Compléter les mentions légales|Indiquer le périmètre/);
