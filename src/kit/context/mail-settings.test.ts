@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { defaultSender, mailWarnings, readSender } from './mail-settings.ts';
+import { defaultSender, mailWarnings, readSender, tlsOptions } from './mail-settings.ts';
 
 test('the default sender is at the public host', () => {
   const cases = [
@@ -32,6 +32,17 @@ test('a start warns about SMTP without a public address, and about options that 
   const both = warned('smtp://u:hunter2@host:587?tls.rejectUnauthorized=false', null);
   assert.match(both, /without PUBLIC_URL.*\n.*are ignored/);
   assert.doesNotMatch(both, /hunter2/);
+});
+
+test('only a password that stays on this machine may go without verified TLS', () => {
+  const verified = { requireTLS: true, tls: { rejectUnauthorized: true } };
+  for (const url of [
+    'smtp:u:p@host',
+    'smtp://u:p@localhost?service=x',
+    'smtp://u:p@localhost?proxy=http://host',
+  ])
+    assert.deepEqual(tlsOptions(url, false), verified, url);
+  assert.deepEqual(tlsOptions('smtp://u:p@localhost', false), {});
 });
 
 test('a sender is read despite stray quotes, an @ in its name, or a name after its address', () => {

@@ -39,13 +39,18 @@ interface TlsOptions {
  */
 export function tlsOptions(smtpUrl: string, hasToken: boolean): TlsOptions {
   const hasLogin = hasToken || hasPassword(smtpUrl);
-  if (!isLocalUrl(smtpUrl)) return hasLogin ? { requireTLS: true, tls: { rejectUnauthorized: true } } : {};
+  if (!isLocalServer(smtpUrl)) return hasLogin ? { requireTLS: true, tls: { rejectUnauthorized: true } } : {};
   return hasLogin || /[?&]tls\./.test(smtpUrl) ? {} : { tls: { rejectUnauthorized: false } };
 }
 
-/** Nodemailer reads some addresses that `URL` refuses. */
+/** With `service` or `proxy`, Nodemailer connects to another host than the URL's. */
+function isLocalServer(smtpUrl: string): boolean {
+  return isLocalUrl(smtpUrl) && !['service', 'proxy'].some((name) => new URL(smtpUrl).searchParams.has(name));
+}
+
+/** Nodemailer reads some addresses in which `URL` finds no host. */
 function hasPassword(smtpUrl: string): boolean {
-  return URL.canParse(smtpUrl) ? new URL(smtpUrl).password !== '' : smtpUrl.includes('@');
+  return hostOf(smtpUrl) === '' ? smtpUrl.includes('@') : new URL(smtpUrl).password !== '';
 }
 
 /** The scope that Microsoft 365 requires with client credentials. */
@@ -111,7 +116,7 @@ export function mailWarnings(settings: {
 
 function asksForWeakerTls(smtpUrl: string): boolean {
   const weaker = /[?&]((ignoreTLS|opportunisticTLS)=true|(requireTLS|tls\.rejectUnauthorized)=false)/;
-  return hasPassword(smtpUrl) && !isLocalUrl(smtpUrl) && weaker.test(smtpUrl);
+  return hasPassword(smtpUrl) && !isLocalServer(smtpUrl) && weaker.test(smtpUrl);
 }
 
 function hostOf(url: string): string {
