@@ -35,6 +35,7 @@ import { siteState } from '#site/core/site.queries.ts';
 import { healthTasks } from '#site/health/tasks.ts';
 import { mailingLookOf } from '#site/news-mail/cards.component.ts';
 import { pageViewsTask } from '#site/page-views/tasks.ts';
+import { publishDuePosts } from '#site/posts/due.actions.ts';
 import { scheduledPostsTask } from '#site/posts/tasks.ts';
 import { followedListsTask } from './api/v1/followed-lists.ts';
 import { type AppParts, visitWith } from './app.ts';
@@ -76,7 +77,13 @@ function scheduledMailings(parts: AppParts): RecurringTask {
     visitOf: (viewer, lang, address, params) =>
       visitWith(parts, viewer, lang, new Request(new URL(address, parts.publicUrl)), params, parts.demo),
   };
-  return withAreas(mailingsTask((ctx, mailing) => sendScheduled(scheduled, ctx, mailing)));
+  return withAreas(
+    mailingsTask(async (ctx, mailing) => {
+      // It may link to a post that is scheduled for the same minute.
+      await publishDuePosts(ctx);
+      return sendScheduled(scheduled, ctx, mailing);
+    }),
+  );
 }
 
 /** The recurring tasks of an instance. Those that are due together start in this order. */

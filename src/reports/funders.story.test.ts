@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { editWords as personWords } from '#register/persons/edit.messages.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
 import { criteriaFields, publishCohort, writeRules } from '../../test/harness/champions-steps.ts';
 import { publishEvent } from '../../test/harness/community-steps.ts';
@@ -176,3 +177,11 @@ onPeople(
     next.lacks('sans paiement');
   },
 );
+
+onPeople('the number of subscribers can be a headline', async (world) => {
+  const lead = await start(world);
+  const subscriber = { email: 'a@courrier.invalid', consentText: 'Forum' };
+  await saveForm(lead, '/territoire/personnes/nouvelle', subscriber, personWords.add.fr);
+  const report = await draftReport(lead, 2026, { 'headline-1': 'subscribers' });
+  assert.equal(reportHeadlines(report)[0], singularNames.subscribers.fr);
+});

@@ -7,7 +7,7 @@ import type { Visit } from '../http/visit.ts';
 import { exportFormats, exportList } from './export.ts';
 import { dataColumns, type List, type MergeField, type Recipient } from './list.ts';
 import { queryParameters, readQuery, withParameters } from './query.ts';
-import { selectedRows } from './rows.ts';
+import { type KeptSelection, keptSelection, selectedRows } from './rows.ts';
 import { writtenValue } from './values.ts';
 
 /** Whom the selection in an address leads to. */
@@ -17,6 +17,7 @@ export interface Audience {
   readonly back: string;
   readonly recipients: readonly Recipient[];
   readonly fields: readonly MergeField[];
+  readonly kept: KeptSelection;
 }
 
 export interface MailedList {
@@ -59,6 +60,7 @@ export function listRoutes<Row>(
       back: withParameters(list.path, queryParameters(readQuery(list, visit.url.searchParams, visit.lang))),
       recipients,
       fields: mergeFields(list, rows, recipients),
+      kept: keptSelection(visit, list, rows),
     };
   };
   return exportFormats.map((format, rank): ListRoute => {

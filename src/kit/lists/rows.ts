@@ -206,6 +206,25 @@ function tickedKeys({ url }: Visit): Set<string> {
   return new Set(keys.flatMap((key) => (/^[\d_]*$/.test(key) ? key.split('_').filter(Boolean) : key)));
 }
 
+export interface KeptSelection {
+  /** The address parameters that select the same rows on a later day: a page's rows change, and so may the default year. */
+  readonly parameters: readonly [string, string][];
+  /** A ticked row is gone, though no filter leaves it out. It was deleted, or merged into another. */
+  readonly hasLostRows: boolean;
+}
+
+export function keptSelection<Row>(visit: Visit, list: List<Row>, rows: readonly Row[]): KeptSelection {
+  const { kept, search, conditions } = checkedQuery(visit, list);
+  const scope = selectionScope(visit);
+  if (scope === 'tout') return { parameters: kept, hasLostRows: false };
+  const keys = rows.map(list.key).sort();
+  const ticked = keys.every((key) => /^\d+$/.test(key)) ? [keys.join('_')] : keys;
+  return {
+    parameters: [...kept, ['selection', 'lignes'], ...ticked.map((key): [string, string] => ['ligne', key])],
+    hasLostRows: search === '' && conditions.length === 0 && tickedKeys(visit).size > rows.length,
+  };
+}
+
 /** The rows of an export: the selection if the address has one, otherwise all that is filtered. */
 export async function exportedRows<Row>(
   visit: Visit,

@@ -181,7 +181,8 @@ async function leaveAddress(
     .updateTable('people.outbox_message')
     .where('recipient', '=', from);
   await messages.set({ confidential: true }).execute();
-  await messages.set({ recipient: to }).where('state', '<>', 'sent').execute();
+  // The new address may have its own message in the same mailing.
+  await messages.set({ recipient: to, text_rank: null }).where('state', '<>', 'sent').execute();
   await addMessage(
     tx,
     { recipient: from, from: 'site', subject: w.changedSubject, body: w.changedBody(to), confidential: true },

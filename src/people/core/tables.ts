@@ -69,6 +69,7 @@ export type PeopleTables = {
     created_at: Date;
     next_attempt_at: Date;
     useful_until: Date | null;
+    text_rank: number | null;
     sent_at: Date | null;
     attempts: number;
     last_error: string | null;

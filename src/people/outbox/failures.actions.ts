@@ -119,9 +119,9 @@ export function readdressOwnMessage(
     events: (count) => (count > 0 ? { event: 'message.readdressed', subject: `people/message/${id}` } : []),
     work: async (tx) => {
       const { rows } = await sql<
-        Pick<Message, 'subject' | 'body' | 'format' | 'about'> & { mandateId: string }
+        Pick<Message, 'subject' | 'body' | 'format' | 'about' | 'mailingId'> & { mandateId: string }
       >`
-        select subject, body, format, about, mandate_id as "mandateId" from people.outbox_message
+        select subject, body, format, about, mandate_id as "mandateId", mailing_id as "mailingId" from people.outbox_message
         where id = ${id} and ${sentUnder(viewer.mandates)} and ${canBeReaddressed} for update`.execute(tx);
       const [failed] = rows;
       if (!failed) return ok(0);
@@ -129,6 +129,8 @@ export function readdressOwnMessage(
       const copy = { ...failed, recipient, body, from: { mandateId: failed.mandateId } };
       const queued = await addBulkMessages(tx, [copy], { publicUrl, lang, at });
       if (queued.size === 0) return refuse('UNSUBSCRIBED');
+      // The copy is counted in its place.
+      await sql`update people.outbox_message set mailing_id = null where id = ${id}`.execute(tx);
       return ok(await eraseMessages(tx, sql`id = ${id}`, at));
     },
   });

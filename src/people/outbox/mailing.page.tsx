@@ -40,7 +40,7 @@ import { linksSeenOf, unseenLinks } from './mailings/checks.rules.ts';
 import { writingWords } from './mailings/messages.ts';
 import { DraftNotice, LinksNotice, sendingTime } from './mailings/notices.component.tsx';
 import { readSendingSeconds } from './mailings/pace.queries.ts';
-import { type Hold, mailingPath, withoutDraft } from './mailings/rules.ts';
+import { type Hold, mailingPath, queryWith, repeatedWithinMs, withoutDraft } from './mailings/rules.ts';
 import { type Composed, draftOf, typedMessage, unknownFields } from './merge.rules.ts';
 import { PauseNotice } from './pause.component.tsx';
 import {
@@ -162,6 +162,7 @@ function requestOf(
     recentSeen,
     linksSeen,
   };
+  const isForLater = values.act === 'draft' || values.when === 'later';
   const open = draft && { id: draft.id, version: state.version === '' ? null : Number(state.version) };
   return {
     audience,
@@ -169,7 +170,7 @@ function requestOf(
     listPath: list.path,
     written: {
       path,
-      query: withoutDraft(state.query),
+      query: withoutDraft(isForLater ? queryWith(state.query, audience.kept.parameters) : state.query),
       listTitle: audience.listTitle,
       lang,
       subject,
@@ -227,9 +228,11 @@ export async function sendDueDraft(
   sources: MailingSources,
 ): Promise<Hold | null> {
   const state = await readPage(visit, list, sources);
-  const { draft, values, links, mailing, options } = state;
-  if (!draft?.content || draft.state !== 'scheduled' || !draft.sendAt || draft.sendAt > visit.ctx.now())
-    return null;
+  const { draft, values, links, mailing, options, audience, recent } = state;
+  const now = visit.ctx.now();
+  if (!draft?.content || draft.state !== 'scheduled' || !draft.sendAt || draft.sendAt > now) return null;
+  const since = Math.max(draft.savedAt.getTime(), now.getTime() - repeatedWithinMs);
+  if (audience.kept.hasLostRows || (recent && recent.writtenAt.getTime() >= since)) return 'recipients';
   // Its author may have counted on publishing it in the meantime.
   if (links.some(({ kind }) => kind === 'unpublished')) return 'links';
   const texts = [values.subject, values.text, values.otherSubject, values.otherText].join('\n');

@@ -52,18 +52,25 @@ async function withProspects(
   );
 }
 
-function offeredGroups(reachable: readonly Recipient[]): OfferedGroup[] {
+/** A single group needs no box, unless it is left out by default or by the draft. */
+function offeredGroups(reachable: readonly Recipient[], saved: MailingContent | null): OfferedGroup[] {
   const offered = audienceGroups
     .map((group) => ({ group, count: reachable.filter((one) => one.groups?.includes(group)).length }))
     .filter(({ count }) => count > 0);
-  return offered.length > 1 || offered[0]?.group === 'prospects' ? offered : [];
+  const skipped = ['prospects', ...(saved?.skippedGroups ?? [])];
+  return offered.length > 1 || offered.some(({ group }) => skipped.includes(group)) ? offered : [];
 }
 
-/** `groupsAsked` names the page's boxes. Prospects need a tick even without a box. A post that lacks the field writes to all. */
+/**
+ * `groupsAsked` names the page's boxes, and a post that lacks it writes to all. A group without a box may have people when the mailing
+ * leaves. They get it if the sender unticked no other group than prospects, who always need a tick.
+ */
 function untickedGroups(sent: Form): AudienceGroup[] {
   if (sent.text('groupsAsked') === '') return [];
-  const asked = [...sent.text('groupsAsked').split(' '), 'prospects'];
-  return audienceGroups.filter((group) => asked.includes(group) && sent.text(`to-${group}`) === '');
+  const asked = sent.text('groupsAsked').split(' ');
+  const unticked = audienceGroups.filter((group) => sent.text(`to-${group}`) === '');
+  const isNarrowed = unticked.some((group) => group !== 'prospects' && asked.includes(group));
+  return unticked.filter((group) => isNarrowed || group === 'prospects');
 }
 
 /** Prospects and closed organisations are left out until the sender includes them. The version covers them either way. */
@@ -101,7 +108,7 @@ export async function chooseRecipients(
     mailing,
     obstacle,
     closedNames: [...closed.values()],
-    groups: offeredGroups(reachable),
+    groups: offeredGroups(reachable, saved),
     // Only some lists have groups.
     skippedGroups: recipients.every((one) => one.groups) ? skippedGroups : [],
   };

@@ -3,6 +3,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { ErasedPerson } from '#kit/context/declaration-shape.ts';
 import { declaredTables } from '#kit/context/declared-tables.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
+import { addressesOf } from '../core/persons.queries.ts';
 import { everyMailing } from '../outbox/mailings/queries.ts';
 import { withoutMentions } from '../outbox/mailings/rules.ts';
 import { storeErasedMailing } from '../outbox/mailings/writes.ts';
@@ -58,10 +59,13 @@ export async function eraseMailAbout(
   await sql`update people.outbox_message set subject = '' where id = any(${ids(true)}::uuid[])`.execute(tx);
   const kept = mentioning('keptText').map((one) => one.id);
   await sql`update people.outbox_message set kept_text = null where id = any(${kept}::uuid[])`.execute(tx);
-  for (const mailing of await everyMailing({ db: readOnly(tx) })) {
+  const reader = { db: readOnly(tx) };
+  const mailings = await everyMailing(reader);
+  const authors = await addressesOf(reader, [...new Set(mailings.map((one) => one.authorId))]);
+  for (const mailing of mailings) {
     const before = JSON.stringify(mailing);
     const isNamesakes = holdsNamesake(
-      `${mailing.subject} ${mailing.content?.text} ${mailing.content?.otherText}`,
+      `${authors.get(mailing.authorId)} ${mailing.subject} ${mailing.content?.text} ${mailing.content?.otherText}`,
     );
     const erased = withoutMentions(
       mailing,

@@ -1,12 +1,15 @@
 import assert from 'node:assert/strict';
 import { MailError } from '#kit/context/mail.ts';
-import { mailingsPath } from '#kit/lists/list.ts';
+import { formWords } from '#kit/forms/messages.ts';
+import { mailingsPath, ownMailPath } from '#kit/lists/list.ts';
 import { editWords } from '#register/persons/edit.messages.ts';
 import { saveForm } from '../../../../test/harness/actor-steps.ts';
 import { apiAs } from '../../../../test/harness/api-client.ts';
-import { eraseAddress } from '../../../../test/harness/community-steps.ts';
-import { mailedTo } from '../../../../test/harness/list-steps.ts';
+import { eraseAddress, publishEvent } from '../../../../test/harness/community-steps.ts';
+import { mailedTo, openMail } from '../../../../test/harness/list-steps.ts';
+import { mergeProfiles } from '../../../../test/harness/merge-steps.ts';
 import { sqlOn } from '../../../../test/harness/other-file.ts';
+import { changeOwnAddress, unsubscribeAddress } from '../../../../test/harness/person-steps.ts';
 import { runTask } from '../../../../test/harness/scheduler.ts';
 import { deliveredMail } from '../../../../test/harness/sent-mail.ts';
 import { storedRow, storedRows } from '../../../../test/harness/stored.ts';
@@ -16,7 +19,7 @@ import { onPeople, type World } from '../../../../test/harness/world.ts';
 import { eraseExpiredMail } from '../../privacy/retention.actions.ts';
 import { deliverOutbox } from '../delivery.actions.ts';
 import { mailingRefusals, mailingWords as w } from '../mailing.messages.ts';
-import { mailWords } from '../messages.ts';
+import { mailWords, ownMailWords } from '../messages.ts';
 import { historyWords as h, holdWords, linkWords, stateNames, writingWords } from './messages.ts';
 import { listMailings } from './queries.ts';
 
@@ -24,6 +27,8 @@ const everybody = '/territoire/personnes/selection/courriel?selection=tout';
 const address = (name) => `${name}@courrier.invalid`;
 const letter = { subject: 'Lettre', text: 'Bonjour,\n\nDu nouveau.' };
 const tomorrow = { when: 'later', sendDay: '24/11/2026', sendHour: '9h' };
+const contacts = '/territoire/contacts/selection/courriel?selection=tout';
+const refusing = { send: () => Promise.reject(new MailError('554 5.7.1 Refused', 'permanent')) };
 
 async function withSubscribers(world: World, count: number) {
   await sqlOn(
@@ -92,9 +97,7 @@ onPeople('a mailing is paused, resumed and tried again, and keeps its counts onc
     `update people.outbox_message set state = 'sending', attempts = 1
     where id = (select id from people.outbox_message where state = 'waiting' limit 1)`,
   );
-  await deliverOutbox(world.ctx, {
-    send: () => Promise.reject(new MailError('554 5.7.1 Refused', 'permanent')),
-  });
+  await deliverOutbox(world.ctx, refusing);
   assert.deepEqual(await countsOf(world), { sent: 9, waiting: 1, failed: 2, dropped: 0, unsubscribed: 1 });
   const failed = await storedRows(world, 'people.outbox_message', { state: 'given_up' });
   const page = await lead.get(path);
@@ -127,6 +130,9 @@ onPeople('a mailing is paused, resumed and tried again, and keeps its counts onc
   await eraseExpiredMail(world.ctx);
   assert.partialDeepStrictEqual(await storedRow(world, 'people.mailing'), { subject: '', content: null });
   assert.deepEqual(await countsOf(world), counts);
+  // As the upgrade stores a mailing of release 0.9.
+  await sqlOn(world, 'update people.mailing set list_title = null');
+  assert.deepEqual(await countsOf(world), { ...counts, unsubscribed: null });
 });
 
 onPeople('a colleague takes over a draft, and neither writer loses a text', async (world) => {
@@ -251,4 +257,196 @@ onPeople('a scheduled mailing reads its audience and its links again when it is 
   held.shows(holdWords.late);
   await next.send((await next.follow(held, h.review)).form(w.send));
   assert.equal((await mailedTo(world, 'Tardif')).length, 2);
+});
+
+async function withCompanies(world: World, names: readonly string[]) {
+  const api = await apiAs(world, 'territory-lead');
+  for (const name of names) {
+    const { id } = await api.done('POST', '/actors', { name, kind: 'startup' });
+    await api.done('POST', '/contacts', {
+      actorId: id,
+      name: `${name} Roux`,
+      email: address(name.toLowerCase()),
+    });
+  }
+}
+
+/** Runs the task at the time of `tomorrow`. Answers each mailing's state, or why it is held. */
+async function whenDue(world: World, at = '2026-11-24T08:00:01Z') {
+  world.at(at);
+  await runTask(world, 'outbox.mailings');
+  const rows = await storedRows(world, 'people.mailing');
+  return rows.map((one) => `${one['subject']} ${one['hold'] ?? one['state']}`).sort();
+}
+
+onPeople('a scheduled mailing leaves out a company that was hidden or archived since', async (world) => {
+  const lead = await withSubscribers(world, 0);
+  await withCompanies(world, ['Alpha', 'Beta', 'Gamma']);
+  await lead.send((await lead.get(contacts)).form(w.send), { ...letter, ...tomorrow });
+  await saveForm(lead, '/acteurs/beta/modifier', { visibility: 'team' });
+  await lead.post('/acteurs/gamma/archiver', {});
+  await whenDue(world);
+  assert.deepEqual(await mailedTo(world, 'Lettre'), [address('alpha')]);
+});
+
+onPeople('a scheduled mailing to a page goes to the rows that the page showed', async (world) => {
+  const lead = await withSubscribers(world, 2);
+  await lead.send((await lead.get(everybody.replace('tout', 'page'))).form(w.send), {
+    ...letter,
+    ...tomorrow,
+  });
+  await withCompanies(world, ['Alpha']);
+  await whenDue(world);
+  assert.deepEqual(await mailedTo(world, 'Lettre'), [address('n1'), address('n2')]);
+});
+
+onPeople('a scheduled mailing asks first when a ticked company was merged into another', async (world) => {
+  const lead = await withSubscribers(world, 0);
+  await withCompanies(world, ['Alpha', 'Beta', 'Gamma']);
+  const ticked = await openMail(lead, await lead.get('/territoire/acteurs'), [0, 1]);
+  const scheduled = await lead.send(ticked.form(w.send), { ...letter, ...tomorrow });
+  await mergeProfiles(lead, ['beta', 'gamma'], 'Gamma');
+  assert.deepEqual(await whenDue(world), ['Lettre recipients']);
+  const next = await world.enter('mandate/territory-lead');
+  const review = await next.follow(await next.get(scheduled.path), h.review);
+  await next.send(review.form(w.send), { ...tomorrow, sendHour: '10h' });
+  assert.deepEqual(await whenDue(world, '2026-11-24T09:00:01Z'), ['Lettre queued']);
+  assert.deepEqual(await mailedTo(world, 'Lettre'), [address('alpha')]);
+});
+
+onPeople('a group that was unticked stays out, and one that had nobody is not added', async (world) => {
+  const lead = await withSubscribers(world, 1);
+  await withCompanies(world, ['Alpha']);
+  const form = (await lead.get(everybody)).form(writingWords.saveDraft);
+  const saved = await lead.send(form, { ...letter, 'to-subscribers': false });
+  assert.ok((await storedRow(world, 'people.mailing'))['content'].skippedGroups.includes('members'));
+  await eraseAddress(world, address('alpha'));
+  const refused = await lead.send((await lead.follow(saved, h.edit)).form(w.send));
+  assert.deepEqual(await mailedTo(world, 'Lettre'), []);
+  await lead.send(refused.form(w.send), { 'to-subscribers': true });
+  assert.deepEqual(await mailedTo(world, 'Lettre'), [address('n1')]);
+});
+
+onPeople('a form that is sent twice, or again with another hour, mails each person once', async (world) => {
+  const lead = await withSubscribers(world, 1);
+  const blank = (await lead.get(everybody)).form(writingWords.saveDraft);
+  await lead.send(blank, { ...letter, subject: 'Brouillon' });
+  await lead.send(blank, { ...letter, subject: 'Brouillon' });
+  const draft = (await lead.follow(await lead.get(await pathOf(world, 'Brouillon')), h.edit)).form(w.send);
+  await lead.send(draft);
+  await lead.send(draft);
+  assert.deepEqual(await mailedTo(world, 'Brouillon'), [address('n1')]);
+
+  const form = (await lead.get(everybody)).form(w.send);
+  for (const sendHour of ['8h30', '8h30', '9h']) await lead.send(form, { ...letter, ...tomorrow, sendHour });
+  assert.deepEqual(await whenDue(world), ['Brouillon queued', 'Lettre queued', 'Lettre recipients']);
+  assert.deepEqual(await mailedTo(world, 'Lettre'), [address('n1')]);
+});
+
+onPeople('a mailing leaves with the post that was scheduled for the same time', async (world) => {
+  const lead = await withSubscribers(world, 1);
+  const post = { titleFr: 'Forum', bodyFr: 'Texte', publishDay: '2026-11-24', publishHour: '9h' };
+  await lead.send((await lead.get('/actualites/nouvelle')).form(formWords.publish), post);
+  const text = 'http://localhost:3000/actualites/forum';
+  const warned = await lead.send((await lead.get(everybody)).form(w.send), { ...letter, text, ...tomorrow });
+  await lead.send(warned.form(w.send));
+  assert.deepEqual(await whenDue(world), ['Lettre queued']);
+});
+
+onPeople('a mailing whose author lost their role waits for a colleague', async (world) => {
+  await withSubscribers(world, 1);
+  const editor = await world.enter('mandate/territory-editor');
+  const { path } = await editor.send((await editor.get(everybody)).form(w.send), { ...letter, ...tomorrow });
+  const { mandate_id: mandateId } = await storedRow(world, 'people.mailing');
+  await (await world.enter('mandate/administrator')).post(`/mandats/${mandateId}/fin`, { day: '23/11/2026' });
+  assert.deepEqual(await whenDue(world), ['Lettre author']);
+  const other = await territoryLead(world, 'Armor fictif', 'armor@exemple.invalid');
+  const lead = await world.enter('mandate/territory-lead');
+  const review = await lead.follow(await lead.get(path), h.review);
+  const { action, fields } = review.form(w.send);
+  await other.post(action, fields);
+  assert.equal((await other.post(path, { act: 'unschedule' })).status, 404);
+  assert.deepEqual(await mailedTo(world, 'Lettre'), []);
+  await lead.send(review.form(w.send));
+  assert.deepEqual(await mailedTo(world, 'Lettre'), [address('n1')]);
+});
+
+onPeople('a paused mailing names an event that was cancelled since', async (world) => {
+  const lead = await withSubscribers(world, 1);
+  const text = `http://localhost:3000/agenda/${await publishEvent(lead, {})}`;
+  await lead.send((await lead.get(everybody)).form(w.send), { ...letter, text });
+  const path = await pathOf(world);
+  await lead.send((await lead.get(path)).form(h.pause));
+  await sqlOn(world, "update events.event set state = 'cancelled'");
+  (await lead.get(path)).shows(linkWords.cancelled);
+});
+
+onPeople('a mailing that reached nobody says so, and counts a corrected address as sent', async (world) => {
+  const lead = await withSubscribers(world, 1);
+  await lead.send((await lead.get(everybody)).form(w.send), letter);
+  await deliverOutbox(world.ctx, refusing);
+  const page = await lead.get(await pathOf(world));
+  assert.equal(page.root.querySelector('main .badge')?.getAttribute('data-tone'), 'error');
+  await lead.send((await lead.get(ownMailPath)).form(ownMailWords.sendThere), { email: address('n9') });
+  assert.equal((await deliveredMail(world)).length, 1);
+  assert.deepEqual(await countsOf(world), { sent: 1, waiting: 0, failed: 0, dropped: 0, unsubscribed: 0 });
+});
+
+onPeople('an account can move to an address that waits for the same mailing', async (world) => {
+  const lead = await withSubscribers(world, 1);
+  const { email } = (await lead.get('/mon-compte')).form('Enregistrer').fields;
+  const moved = 'zoe@exemple.invalid';
+  for (const one of [email, moved])
+    await saveForm(
+      lead,
+      '/territoire/personnes/nouvelle',
+      { email: one, consentText: 'Forum' },
+      editWords.add.fr,
+    );
+  await lead.send((await lead.get(everybody)).form(w.send), letter);
+  await changeOwnAddress(world, lead, moved);
+  await storedRow(world, 'people.person', { email: moved });
+  assert.ok(!(await mailedTo(world, 'Lettre')).includes(email));
+});
+
+onPeople('erasing somebody leaves the draft that their namesake signed', async (world) => {
+  const lead = await withSubscribers(world, 2);
+  await saveForm(lead, '/mon-compte', { name: 'Zoé Zq1' });
+  const text = 'Du nouveau.\n\nZoé Zq1';
+  await lead.send((await lead.get(everybody)).form(w.send), { ...letter, text, ...tomorrow });
+  await eraseAddress(world, address('n1'));
+  assert.partialDeepStrictEqual(await storedRow(world, 'people.mailing'), {
+    state: 'scheduled',
+    content: { text },
+  });
+});
+
+onPeople('erasures, new addresses and retention reach paused and scheduled mailings', async (world) => {
+  const lead = await withSubscribers(world, 5);
+  const write = async (subject, answers = {}, button = w.send) =>
+    lead.send((await lead.get(everybody)).form(button), { ...letter, subject, ...answers });
+  const move = async (from, to) => {
+    const { id } = await storedRow(world, 'register.subscriber', { email: address(from) });
+    await saveForm(lead, `/territoire/personnes/${id}/modifier`, { email: address(to) });
+  };
+  await write('Lettre');
+  const path = await pathOf(world);
+  await lead.send((await lead.get(path)).form(h.pause));
+  await write('Demain', tomorrow);
+  await write('Brouillon', {}, writingWords.saveDraft);
+  await eraseAddress(world, address('n1'));
+  await move('n2', 'n6');
+  await unsubscribeAddress(world, address('n3'));
+  await whenDue(world);
+  assert.deepEqual(await mailedTo(world, 'Demain'), ['n4', 'n5', 'n6'].map(address));
+  assert.ok((await deliveredMail(world)).every((one) => one.subject !== 'Lettre'));
+
+  const next = await world.enter('mandate/territory-lead');
+  await next.send((await next.get(path)).form(h.resume));
+  await deliveredMail(world);
+  world.at('2028-06-01T09:00:00Z');
+  await eraseExpiredMail(world.ctx);
+  assert.deepEqual(await whenDue(world, '2028-06-01T09:00:00Z'), [' queued', ' queued']);
+  await sqlOn(world, 'delete from people.mailing where id <> $1', [path.split('/').at(-1)]);
+  assert.deepEqual(await countsOf(world), { sent: 3, waiting: 0, failed: 0, dropped: 2, unsubscribed: 1 });
 });

@@ -35,6 +35,7 @@ export const historyWords = {
   failed: { fr: 'En échec', en: 'Failed' },
   dropped: { fr: 'Annulés', en: 'Cancelled' },
   unsubscribed: { fr: 'Désabonnés', en: 'Unsubscribed' },
+  unknown: { fr: 'non connu', en: 'not known' },
   results: { fr: 'Résultats', en: 'Results' },
   resultsNote: {
     fr: 'Un courriel est envoyé quand le serveur de courriel l’a accepté. Il est annulé si l’envoi est abandonné, si la personne refuse entre-temps ou s’il n’a plus lieu d’être.',
@@ -92,6 +93,7 @@ export const stateNames: Readonly<Record<ShownState, Said>> = {
   paused: { fr: 'Suspendu', en: 'Paused' },
   stopped: { fr: 'Abandonné', en: 'Abandoned' },
   sent: { fr: 'Envoyé', en: 'Sent' },
+  failed: { fr: 'En échec', en: 'Failed' },
 };
 
 export const holdWords: Readonly<Record<Hold, Said>> = {
@@ -112,8 +114,8 @@ export const holdWords: Readonly<Record<Hold, Said>> = {
     en: 'A post or an event that it links to is not published, or has changed.',
   },
   recipients: {
-    fr: 'Sa liste a changé : il n’a plus de destinataire, une valeur manque, ou un courriel de même objet est parti.',
-    en: 'Its list has changed: it has no recipient left, a value is missing, or an email with the same subject has gone out.',
+    fr: 'Sa liste a changé : il n’a plus de destinataire, une ligne cochée a été fusionnée ou supprimée, une valeur manque, ou un courriel de même objet est parti.',
+    en: 'Its list has changed: it has no recipient left, a ticked row was merged or deleted, a value is missing, or an email with the same subject has gone out.',
   },
   erasure: {
     fr: 'Il citait une personne dont les données ont été effacées. Ces passages ont été retirés.',

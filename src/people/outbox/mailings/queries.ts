@@ -71,7 +71,8 @@ async function readCounted(
     select ${columns}, ${content} as content, counts.* from ${mailings}, lateral (
       select count(*) filter (where outcome = 'sent')::int as sent, count(*) filter (where outcome = 'waiting')::int as waiting,
         count(*) filter (where outcome = 'failed')::int as failed, count(*) filter (where outcome = 'dropped')::int as dropped,
-        count(*) filter (where unsubscribed)::int as unsubscribed, bool_or(failure = 'stopped') is true as "wasStopped"
+        case when m.list_title is not null then count(*) filter (where unsubscribed)::int end as unsubscribed,
+        bool_or(failure = 'stopped') is true as "wasStopped"
       from (select unsubscribed, failure, case
           when state in ('sent', 'waiting') then state
           when state = 'sending' then case when next_attempt_at < ${interruptedBefore(ctx.now())} then 'failed' else 'waiting' end

@@ -8,6 +8,7 @@ import { frameWords } from '#kit/http/messages.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { mailingsPath, ownMailPath } from '#kit/lists/list.ts';
+import { Unknown } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import type { PageAction } from '#kit/ui/page-head.tsx';
@@ -79,7 +80,10 @@ async function results(visit: Visit, mailing: CountedMailing): Promise<VNode> {
       <PauseNotice lang={lang} pause={await findPause(ctx, ofMailing(id))} />
       <FigureRow
         label={w.results}
-        figures={keys.map((key) => ({ label: w[key], value: mailing[key].toLocaleString(lang) }))}
+        figures={keys.map((key) => ({
+          label: w[key],
+          value: mailing[key]?.toLocaleString(lang) ?? <Unknown text={w.unknown} />,
+        }))}
       />
       {waiting > 0 && (
         <Card id="progress" title={w.progress}>
@@ -150,7 +154,8 @@ async function texts(visit: Visit, mailing: CountedMailing, news: NewsSource): P
   const territory = isTeam ? await findScope(ctx, 'territory', viewer.acting.organisationId) : null;
   const own = territory ? { ...visit, ctx: { ...ctx, territory } } : visit;
   const cards = await news.cards(own, loneAddresses(whole));
-  const links = isUnsent(mailing) ? await news.doubtfulLinks(own, linksTo(site.publicUrl, whole)) : [];
+  const willLeave = isUnsent(mailing) || mailing.waiting > 0;
+  const links = willLeave ? await news.doubtfulLinks(own, linksTo(site.publicUrl, whole)) : [];
   return (
     <>
       <LinksNotice lang={lang} links={links} />

@@ -50,12 +50,13 @@ export interface MailingCounts {
   readonly waiting: number;
   readonly failed: number;
   readonly dropped: number;
-  readonly unsubscribed: number;
+  /** Null for a mailing of release 0.9, which kept neither this nor its list. */
+  readonly unsubscribed: number | null;
   readonly wasStopped: boolean;
 }
 
 export type CountedMailing = StoredMailing & MailingCounts;
-export type ShownState = Exclude<StoredState, 'queued'> | 'sending' | 'sent' | 'stopped';
+export type ShownState = Exclude<StoredState, 'queued'> | 'sending' | 'sent' | 'failed' | 'stopped';
 
 export function isUnsent({ state }: Pick<StoredMailing, 'state'>): boolean {
   return state === 'draft' || state === 'scheduled' || state === 'held';
@@ -65,10 +66,11 @@ export function storedDraft({ subject, content, lang }: WrittenMailing): Draft |
   return content && draftOf({ ...content, subject, format: 'markdown' }, lang);
 }
 
-export function shownState({ state, waiting, wasStopped }: CountedMailing): ShownState {
+export function shownState({ state, sent, waiting, failed, wasStopped }: CountedMailing): ShownState {
   if (state !== 'queued' && state !== 'paused') return state;
   if (waiting > 0) return state === 'paused' ? 'paused' : 'sending';
-  return wasStopped ? 'stopped' : 'sent';
+  if (wasStopped || sent + failed === 0) return 'stopped';
+  return sent === 0 ? 'failed' : 'sent';
 }
 
 /** In the query of a mailing's form: the id of the draft that it continues. */
@@ -85,10 +87,15 @@ export function withoutDraft(query: string): string {
   return `?${parameters}`;
 }
 
+/** These parameters take the place of those with their names. */
+export function queryWith(query: string, given: readonly [string, string][]): string {
+  const names = new Set(given.map(([name]) => name));
+  const others = [...new URLSearchParams(query)].filter(([name]) => !names.has(name));
+  return `?${new URLSearchParams([...others, ...given])}`;
+}
+
 export function draftPath({ id, path, query }: StoredMailing): string {
-  const parameters = new URLSearchParams(query);
-  parameters.set(draftParameter, id);
-  return `${path}?${parameters}`;
+  return path + queryWith(query, [[draftParameter, id]]);
 }
 
 /** The parameters of `path`, or null if it is not of this route. */
@@ -106,6 +113,9 @@ export function routeParameters(route: string, path: string): Record<string, str
 
 /** A scheduled mailing that is later than this asks first: what it announces may be over. */
 export const lateAfterMs = 2 * 3_600_000;
+
+/** A scheduled mailing asks first if its subject went out since it was saved, and within this time: it may be scheduled twice. */
+export const repeatedWithinMs = 36 * 3_600_000;
 
 /** Without the lines that name an erased person. A selection that names them is emptied, so that it cannot widen. */
 export function withoutMentions<Mailing extends WrittenMailing>(

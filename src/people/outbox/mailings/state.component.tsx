@@ -11,6 +11,7 @@ export const stateTones: Readonly<Record<ShownState, string | undefined>> = {
   paused: 'warning',
   stopped: undefined,
   sent: 'success',
+  failed: 'error',
 };
 
 export function StateBadge({ lang, mailing }: { lang: Lang; mailing: CountedMailing }): VNode {
