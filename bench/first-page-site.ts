@@ -77,7 +77,7 @@ async function writeRules(lead: Visitor): Promise<string> {
     'Date de référence': `${year}-12-31`,
     'Dernier exercice clos': String(year),
   });
-  await team.follow('Ajouter une voie');
+  await team.follow('Ajouter une catégorie');
   await team.submit('Enregistrer', {
     'Titre, en français': 'Levées',
     'Classer par': 'Fonds levés',

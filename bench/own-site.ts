@@ -147,15 +147,15 @@ async function publishCohort(team: User): Promise<void> {
     'Date de référence': `${year}-12-31`,
     'Dernier exercice clos': String(year),
   });
-  await team.follow('Ajouter une voie');
+  await team.follow('Ajouter une catégorie');
   await team.submit('Enregistrer', {
     'Titre, en français': 'Levées',
     'Classer par': 'Fonds levés',
     'Période du classement': '3',
     Places: '6',
   });
-  await team.follow('Publier la promotion');
-  await team.submit('Publier la promotion');
+  await team.follow('Publier le palmarès');
+  await team.submit('Publier le palmarès');
 }
 
 /** A logo that is much wider than it is high. */

@@ -63,10 +63,10 @@ onPeople('the team writes rules in forms and reads each company’s reason', asy
   const lead = await leadWithCompanies(world);
   const rules = await writeRules(lead, 'Promotion <b>2026</b>', byTurnover);
   assert.deepEqual(rowsOf(await companiesTab(lead, rules)), [
-    'Beta | Retenue | Voie de sélection : Principale.',
-    'Zeta | Retenue | Voie de sélection : Principale.',
-    'Alpha | Indécise | Donnée manquante : Chiffre d’affaires (les données de l’exercice 2025 manquent).',
-    'Delta | Non retenue | Ne remplit les conditions d’aucune voie : Chiffre d’affaires : au moins 5 000 000 € (écart : 500 000 €).',
+    'Beta | Retenue | Catégorie : Principale.',
+    'Zeta | Retenue | Catégorie : Principale.',
+    'Alpha | En suspens | Donnée manquante : Chiffre d’affaires (les données de l’exercice 2025 manquent).',
+    'Delta | Non retenue | Ne remplit les conditions d’aucune catégorie : Chiffre d’affaires : au moins 5 000 000 € (écart : 500 000 €).',
     'Gamma | Non retenue | Classée après la dernière place : Principale (écart : 12 000 000 €).',
   ]);
   assert.equal(rules.root.querySelector('h1')?.text, 'Promotion <b>2026</b>');
@@ -89,21 +89,25 @@ onPeople('the team writes rules in forms and reads each company’s reason', asy
   assert.match((await lead.post(stale.action, stale.fields)).text, /modifiées entre-temps/);
   assert.match(
     rowsOf(await companiesTab(lead, assessed)).join(),
-    /Beta \| Indécise \| Donnée manquante : Entreprise innovante/,
+    /Beta \| En suspens \| Donnée manquante : Entreprise innovante/,
   );
   const beta = await saveForm(lead, `${rules.path}/entreprises/beta/appreciation`, {
     innovative: 'yes',
     basis: 'Jury du 3 mai',
   });
-  assert.match(beta.text, /Retenue\. Voie de sélection.*Jury du 3 mai/);
+  assert.match(beta.text, /Retenue\. Catégorie.*Jury du 3 mai/);
 
   const earlier = await saveForm(lead, `${rules.path}/modification`, { year: '2024' });
   assert.match(
     rowsOf(await companiesTab(lead, earlier)).join(),
-    /Beta \| Indécise \| .*l’exercice 2024 manque/,
+    /Beta \| En suspens \| .*l’exercice 2024 manque/,
   );
-  const track = await follow(lead, await lead.follow(earlier, selectionWords.rules), 'Modifier la voie 1');
-  assert.match((await saveForm(lead, track.path, { remove: 'yes' })).text, /Ajoutez une voie/);
+  const track = await follow(
+    lead,
+    await lead.follow(earlier, selectionWords.rules),
+    'Modifier la catégorie 1',
+  );
+  assert.match((await saveForm(lead, track.path, { remove: 'yes' })).text, /Ajoutez une catégorie/);
   assert.match((await lead.get(`${rules.path}/publication`)).text, /rien à publier/);
 });
 
@@ -141,19 +145,19 @@ onPeople(
     const outdated = await lead.get(`${rules.path}/publication`);
     const cohort = await publishCohort(lead, rules);
     assert.match(
-      (await lead.submit(await lead.get(`${rules.path}/publication`), 'Publier la promotion')).text,
+      (await lead.submit(await lead.get(`${rules.path}/publication`), 'Publier le palmarès')).text,
       /porte déjà ce titre/,
     );
     await importFacts(lead, 'Nom;CA 2025\nAlpha;20 M€\n');
     assert.match(
       rowsOf(await companiesTab(lead, rules)).join(),
-      /Alpha \| Indécise \| Ex æquo à la dernière place.*Beta \| Indécise/,
+      /Alpha \| En suspens \| Ex æquo à la dernière place.*Beta \| En suspens/,
     );
     assert.match(
-      (await lead.submit(outdated, 'Publier la promotion', { Titre: 'Autre' })).text,
+      (await lead.submit(outdated, 'Publier le palmarès', { Titre: 'Autre' })).text,
       /La sélection a changé/,
     );
-    const untitled = await lead.submit(outdated, 'Publier la promotion', { Titre: '' });
+    const untitled = await lead.submit(outdated, 'Publier le palmarès', { Titre: '' });
     assert.deepEqual(untitled.refusals(refusals), { titleFr: 'REQUIRED', _form: 'RESULT_CHANGED' });
     await saveForm(lead, `${rules.path}/voies/track-2`, { places: '4' });
 
@@ -163,7 +167,7 @@ onPeople(
     assert.match(shown.text, /Version des règles ?2.*Places : 2\./);
     assert.match(
       (await follow(visitor, shown, 'Recalculer')).text,
-      /identique à la liste publiée.*correspondent à l’empreinte publiée.*Version des formules ?5/,
+      /identique à la liste publiée.*correspondent au code de contrôle publié.*Version des formules ?5/,
     );
     const [published] = JSON.parse((await visitor.get('/champions/cohortes.json')).body).cohorts;
     assert.deepEqual([published.selected, published.undecided, published.examined], [2, 1, 5]);
@@ -184,15 +188,15 @@ onPeople(
     await sqlOn(world, `update champions.snapshot set content = replace(content, '"8000000"', '"80000000"')`);
     assert.match(
       (await visitor.get(`${cohort.path}/verification`)).text,
-      /différent de la liste.*l’empreinte diffère/,
+      /différent de la liste.*le code de contrôle diffère/,
     );
 
     const withdrawn = await lead.submit(
-      await follow(lead, cohort, 'Retirer la promotion'),
-      'Retirer la promotion',
+      await follow(lead, cohort, 'Retirer le palmarès'),
+      'Retirer le palmarès',
       { Motif: 'Erreur de saisie' },
     );
-    assert.match(withdrawn.text, /Promotion retirée : Erreur de saisie/);
+    assert.match(withdrawn.text, /Palmarès retiré : Erreur de saisie/);
     assert.deepEqual(
       [await listCohorts(world.ctx), await findCohort(world.ctx, 'promotion-2026')],
       [[], null],
@@ -239,7 +243,7 @@ onPeople('the team confirms a claimant, for one link, and can take it back', asy
   ];
   const publicOnly = /ne figure pas parmi les entreprises retenues\.\s*Le détail de l’évaluation est réservé/;
   assert.match(await gamma(), publicOnly);
-  assert.match(await zeta(), /est retenue\. Voie de sélection : Principale\.\s*Le détail/);
+  assert.match(await zeta(), /est retenue\. Catégorie : Principale\.\s*Le détail/);
   const list = await confirmClaimant(lead, 'direction@gamma.example');
   assert.match(list.text, /direction@gamma\.example ?Gamma ?confirmée par l’équipe/);
   assert.match(await gamma(), /Classée après la dernière place/);

@@ -14,7 +14,7 @@ export const journalWords = {
     fr: (seq: string) => `Journal altéré : la première anomalie est à la ligne n° ${seq}.`,
     en: (seq: string) => `Audit log altered: the first error is at entry no. ${seq}.`,
   },
-  head: { fr: 'Empreinte de la dernière ligne', en: 'Checksum of the last entry' },
+  head: { fr: 'Code de contrôle de la dernière ligne', en: 'Check code of the last entry' },
   keepIt: {
     fr: 'Télécharger ou vérifier un point de contrôle signé',
     en: 'Download or verify a signed checkpoint',
@@ -25,7 +25,7 @@ export const journalWords = {
   mandate: { fr: 'Rôle', en: 'Role' },
   act: { fr: 'Action', en: 'Action' },
   subject: { fr: 'Objet', en: 'Subject' },
-  hash: { fr: 'Empreinte', en: 'Checksum' },
+  hash: { fr: 'Code de contrôle', en: 'Check code' },
   older: { fr: 'Actions plus anciennes', en: 'Older actions' },
   newest: { fr: 'Revenir aux plus récentes', en: 'Back to the newest' },
   details: { fr: 'Détails', en: 'Details' },
@@ -49,12 +49,12 @@ export const journalWords = {
   },
   MISSING_ROW: { fr: 'une ligne manque ou n’est pas à sa place', en: 'an entry is missing or out of order' },
   PREVIOUS_DIFFERS: {
-    fr: 'la ligne ne contient pas l’empreinte de la précédente',
-    en: 'the entry does not contain the checksum of the previous one',
+    fr: 'la ligne ne contient pas le code de contrôle de la précédente',
+    en: 'the entry does not contain the check code of the previous one',
   },
   HASH_DIFFERS: {
-    fr: 'le contenu ne correspond plus à l’empreinte',
-    en: 'the content no longer matches the checksum',
+    fr: 'le contenu ne correspond plus au code de contrôle',
+    en: 'the content no longer matches the check code',
   },
   HEAD_DIFFERS: {
     fr: 'les dernières lignes du journal sont manquantes',

@@ -65,12 +65,12 @@ const faultWords = {
   FILE_MISSING: { fr: 'son fichier a disparu', en: 'its file is missing' },
   FILE_ALTERED: { fr: 'son fichier a été modifié', en: 'its file was altered' },
   SEALS_ALTERED: {
-    fr: 'les empreintes de ses enregistrements ont été modifiées',
-    en: 'the checksums of its records were altered',
+    fr: 'les codes de contrôle de ses enregistrements ont été modifiés',
+    en: 'the check codes of its records were altered',
   },
   SEAL_FORGED: {
-    fr: 'son empreinte ne correspond à aucune ligne du journal',
-    en: 'its checksum matches no audit log entry',
+    fr: 'son code de contrôle ne correspond à aucune ligne du journal',
+    en: 'its check code matches no audit log entry',
   },
 } as const;
 

@@ -45,7 +45,7 @@ story('a mission and the press kit pick their companies from a published cohort'
   );
 
   const whole = await visitor.get(linkTo(await visitor.get('/international/presse'), 'Promotion d’essai'));
-  assert.match(whole.text, /3 sur les 3 de cette promotion/);
+  assert.match(whole.text, /3 sur les 3 de ce palmarès/);
   assert.doesNotMatch(whole.text, /777 777|2019–2022/);
   const picked = await visitor.get(`${whole.path}&entreprise=asygn&entreprise=minalogic`);
   assert.deepEqual(picked.text.match(/(?<=acteurs\/)[a-z-]+/g), ['asygn']);

@@ -202,14 +202,14 @@ test('a team imports its list, works in the table and in LibreOffice, and quotes
     'Date de référence': `${year}-12-31`,
     'Dernier exercice clos': String(year),
   });
-  await lead.follow('Ajouter une voie');
+  await lead.follow('Ajouter une catégorie');
   await lead.submit('Enregistrer', {
     'Titre, en français': 'Emplois',
     'Classer par': /^Effectif/,
     Places: '30',
   });
-  await lead.follow('Publier la promotion');
-  await lead.submit('Publier la promotion');
+  await lead.follow('Publier le palmarès');
+  await lead.submit('Publier le palmarès');
   await anna.open('/');
   await anna.follow('Les champions');
   anna.sees(`${headcount} ${jobs}`);

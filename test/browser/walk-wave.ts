@@ -39,7 +39,7 @@ export async function directorIsWaived({ street }: Stage): Promise<void> {
   await office.page.getByLabel('Point du dossier').selectOption('directeur');
   await office.writes(/^Motif\s*$/, 'Le directeur sera choisi avec les entrepreneurs (répétition).');
   await office.writes('Acte de référence', 'Courrier de la Mission du 10 juillet 2014 (répétition)');
-  await office.presses('Accorder la dispense');
+  await office.presses('Ne pas exiger ce point');
   await office.reads('Le directeur sera choisi avec les entrepreneurs (répétition).');
 }
 
@@ -111,6 +111,6 @@ export async function missionGoesThere({ world, street }: Stage, look: Look): Pr
     'La date de janvier sera suivie (répétition).',
   );
   await office.presses('Rendre le compte rendu définitif');
-  await office.reads('Empreinte du compte rendu');
+  await office.reads('Code de contrôle du compte rendu');
   await look(office, 'visite');
 }

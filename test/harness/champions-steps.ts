@@ -44,7 +44,7 @@ export async function writeRules(
     asOf: `${year}-12-31`,
     year: String(year),
   });
-  const page = await saveForm(visitor, (await follow(visitor, empty, 'Ajouter une voie')).path, {
+  const page = await saveForm(visitor, (await follow(visitor, empty, 'Ajouter une catégorie')).path, {
     titleFr: 'Principale',
     ...track,
   });
@@ -60,8 +60,8 @@ export function companiesTab(visitor: Visitor, rules: SeenPage): Promise<SeenPag
 /** Publishes a rule set's result. Answers the cohort's page. */
 export async function publishCohort(visitor: Visitor, rules: SeenPage): Promise<SeenPage> {
   const page = await visitor.submit(
-    await follow(visitor, rules, 'Publier la promotion'),
-    'Publier la promotion',
+    await follow(visitor, rules, 'Publier le palmarès'),
+    'Publier le palmarès',
   );
   assert.match(page.path, /\/champions\/cohortes\/[\w-]+$/, page.text.slice(0, 600));
   return page;

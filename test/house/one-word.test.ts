@@ -47,6 +47,19 @@ const rules: readonly Rule[] = [
     instead: 'application, resolution',
   },
   { files: /./, lang: 'en', dropped: /\bpromise[ds]\b/i, instead: 'pledge' },
+  {
+    files: /^(src\/(champions|outreach|proof|site)|docs)/,
+    lang: 'fr',
+    dropped: /\bpromotions?\b(?! internationale)|indécis|voie de sélection/i,
+    instead: 'palmarès, en suspens, catégorie',
+  },
+  {
+    files: /^(src\/(funding\/(?!exports)|network|outreach|site)|docs\/guides\/fund)/,
+    lang: 'fr',
+    dropped: /enveloppe/i,
+    instead: 'fonds',
+  },
+  { files: /^(src|docs)/, lang: 'fr', dropped: /sourcé/, instead: 'source directe' },
 ];
 
 /** Issued documents keep their words. */

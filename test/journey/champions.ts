@@ -60,16 +60,16 @@ export async function publishCohort(journey: Cast): Promise<void> {
     'Date de référence': '2025-12-31',
     'Dernier exercice clos': '2025',
   });
-  await anna.follow('Ajouter une voie');
+  await anna.follow('Ajouter une catégorie');
   await anna.submit('Enregistrer', {
     'Titre, en français': 'Levées',
     'Classer par': 'Fonds levés',
     'Période du classement': '3',
     Places: '2',
   });
-  anna.sees(/Retenues 2 Indécises \d+ Non retenues 1/);
-  await anna.follow('Publier la promotion');
-  await anna.submit('Publier la promotion');
+  anna.sees(/Retenues 2 En suspens \d+ Non retenues 1/);
+  await anna.follow('Publier le palmarès');
+  await anna.submit('Publier le palmarès');
 
   const visitor = await journey.user('Visitor');
   await visitor.open('/');

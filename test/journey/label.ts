@@ -51,7 +51,7 @@ export async function fileCandidature(journey: Cast): Promise<void> {
 }
 
 export async function examine(bruno: User): Promise<void> {
-  await bruno.follow('Mon espace', 'Vérifier la complétude');
+  await bruno.follow('Mon espace', 'Vérifier si le dossier est complet');
   await bruno.submit('Déclarer le dossier complet', { Interlocuteur: /Bruno/ });
   await bruno.follow('Présenter au comité');
   await bruno.submit('Présenter ce dossier au comité');

@@ -111,7 +111,7 @@ async function assertCredentials({ snapshot, world }: Upgrade): Promise<void> {
   for (const { slug } of cohorts)
     assert.match(
       (await visitor.get(`/champions/cohortes/${slug}/verification`)).text,
-      /identique à la liste publiée.*correspondent à l’empreinte publiée/,
+      /identique à la liste publiée.*correspondent au code de contrôle publié/,
     );
   const credentials = snapshot.answers.filter(({ path }) => path.endsWith('/attestation.json'));
   assert.ok(credentials.length >= 2);

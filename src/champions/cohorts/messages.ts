@@ -3,9 +3,9 @@ import { selectionWords } from '../selection/messages.ts';
 
 export const cohortWords = {
   ...selectionWords,
-  cohort: { fr: 'Promotion', en: 'Cohort' },
-  published: { fr: 'Promotions publiées', en: 'Published cohorts' },
-  noCohort: { fr: 'Aucune promotion n’est publiée.', en: 'No cohort has been published.' },
+  cohort: { fr: 'Palmarès', en: 'Cohort' },
+  published: { fr: 'Palmarès publiés', en: 'Published cohorts' },
+  noCohort: { fr: 'Aucun palmarès n’est publié.', en: 'No cohort has been published.' },
   publisher: { fr: 'Publiée par', en: 'Published by' },
   publishedOn: { fr: 'Publiée le', en: 'Published on' },
   teamChoice: {
@@ -43,12 +43,12 @@ export const cohortWords = {
   invite: { fr: 'Inviter dans leur espace', en: 'Invite to their company page' },
   takeAbroad: { fr: 'Les ajouter à une mission', en: 'Add them to a mission' },
   publishLead: {
-    fr: 'Les règles, le nombre et les noms des entreprises retenues deviennent publics et ne sont plus modifiables. Leurs chiffres non confidentiels s’affichent sur le site. Pour chacune, le public lit sa voie de sélection ou, si c’est un choix de l’équipe, le motif que vous avez saisi. Le détail des évaluations et les motifs des entreprises écartées, non retenues ou indécises ne sont pas publics : chaque entreprise peut lire les siens avec son lien personnel.',
-    en: 'The rules become public, along with the number and names of the selected companies. None of these can be changed afterwards. The companies’ non-confidential figures appear on the site. For each one, the public sees its track or, if the team picked it, the reason that you entered. Detailed evaluations, and the reasons for companies that are set aside, not selected or undecided, are not public: each company can read its own through its personal link.',
+    fr: 'Les règles, le nombre et les noms des entreprises retenues deviennent publics et ne sont plus modifiables. Leurs chiffres non confidentiels s’affichent sur le site. Pour chacune, le public lit sa catégorie ou, si c’est un choix de l’équipe, le motif que vous avez saisi. Le détail des évaluations et les motifs des entreprises écartées, non retenues ou en suspens ne sont pas publics : chaque entreprise peut lire les siens avec son lien personnel.',
+    en: 'The rules become public, along with the number and names of the selected companies. None of these can be changed afterwards. The companies’ non-confidential figures appear on the site. For each one, the public sees its category or, if the team picked it, the reason that you entered. Detailed evaluations, and the reasons for companies that are set aside, not selected or pending, are not public: each company can read its own through its personal link.',
   },
   undecidedLeftOut: {
-    fr: 'Entreprises indécises, qui ne seront pas retenues : ',
-    en: 'Undecided companies, which will not be selected: ',
+    fr: 'Entreprises en suspens, qui ne seront pas retenues : ',
+    en: 'Pending companies, which will not be selected: ',
   },
   members: { fr: 'Entreprises retenues', en: 'Selected companies' },
   winners: { fr: 'Lauréats', en: 'Winners' },
@@ -69,7 +69,7 @@ export const cohortWords = {
       `Duplicate organisations merged since publication: ${count}. Each company appears once.`,
   },
   changes: { fr: 'Entrées et sorties', en: 'Companies added and removed' },
-  comparedWith: { fr: 'Par rapport à la promotion précédente : ', en: 'Compared with the previous cohort: ' },
+  comparedWith: { fr: 'Par rapport au palmarès précédent : ', en: 'Compared with the previous cohort: ' },
   entered: { fr: 'Entrées', en: 'Added' },
   left: { fr: 'Sorties', en: 'Removed' },
   sameMembers: { fr: 'Les entreprises sont les mêmes.', en: 'The companies are the same.' },
@@ -84,7 +84,7 @@ export const cohortWords = {
   onSite: { fr: 'Voir sur le site', en: 'View on the site' },
   publicPage: { fr: 'Page publique et règles', en: 'Public page and rules' },
   openSelection: { fr: 'Ouvrir la sélection', en: 'Open the selection' },
-  openCohort: { fr: 'Voir la promotion', en: 'View the cohort' },
+  openCohort: { fr: 'Voir le palmarès', en: 'View the cohort' },
   notPublished: { fr: 'Non publiée', en: 'Not published' },
   changedSince: { fr: 'Règles modifiées depuis la publication', en: 'Rules changed since publication' },
   frozenNote: {
@@ -105,32 +105,32 @@ export const cohortWords = {
     en: 'The result does not match the published list.',
   },
   sameHash: {
-    fr: 'Les règles, les données et la liste correspondent à l’empreinte publiée.',
-    en: 'The rules, data and list match the published checksum.',
+    fr: 'Les règles, les données et la liste correspondent au code de contrôle publié.',
+    en: 'The rules, data and list match the published check code.',
   },
   otherHash: {
-    fr: 'Les règles, les données ou la liste ont été altérées : l’empreinte diffère.',
-    en: 'The rules, data or list were altered: the checksum is different.',
+    fr: 'Les règles, les données ou la liste ont été altérées : le code de contrôle diffère.',
+    en: 'The rules, data or list were altered: the check code is different.',
   },
   formulas: { fr: 'Version des formules', en: 'Formula version' },
-  withdrawCohort: { fr: 'Retirer la promotion', en: 'Withdraw the cohort' },
+  withdrawCohort: { fr: 'Retirer le palmarès', en: 'Withdraw the cohort' },
   withdrawLead: {
-    fr: 'La promotion et son chiffre ne seront plus publiés. Sa page affichera le motif du retrait.',
+    fr: 'Le palmarès et son chiffre ne seront plus publiés. Sa page affichera le motif du retrait.',
     en: 'The cohort and its figure will no longer be published. Its page will show the reason.',
   },
-  withdrawn: { fr: 'Promotion retirée', en: 'Cohort withdrawn' },
+  withdrawn: { fr: 'Palmarès retiré', en: 'Cohort withdrawn' },
   yourResult: { fr: 'Votre résultat dans les sélections', en: 'Your selection results' },
   yourResultLead: {
     fr: 'Votre évaluation à la date de publication. Les chiffres confidentiels sont masqués, même pour vous.',
     en: 'Your evaluation on the publication date. Confidential figures are hidden here, even from you.',
   },
   publicResultLead: {
-    fr: 'Résultat de cette entreprise dans la promotion publiée.',
+    fr: 'Résultat de cette entreprise dans le palmarès publié.',
     en: 'This company’s result in the published cohort.',
   },
   admittedBy: {
-    fr: 'Cette entreprise est retenue. Voie de sélection : ',
-    en: 'This company is selected. Track: ',
+    fr: 'Cette entreprise est retenue. Catégorie : ',
+    en: 'This company is selected. Category: ',
   },
   notAdmitted: {
     fr: 'Cette entreprise ne figure pas parmi les entreprises retenues.',
@@ -149,9 +149,9 @@ export const cohortWords = {
     en: 'Evaluation on the publication date. The company sees the same information.',
   },
   currentResult: { fr: 'Voir le résultat actuel', en: 'See the current result' },
-  resultIn: { fr: 'Résultat dans chaque promotion', en: 'Result in each cohort' },
+  resultIn: { fr: 'Résultat dans chaque palmarès', en: 'Result in each cohort' },
   notExamined: {
-    fr: 'Cette entreprise n’a pas été examinée pour cette promotion.',
+    fr: 'Cette entreprise n’a pas été examinée pour ce palmarès.',
     en: 'This company was not examined for this cohort.',
   },
   backToProfile: { fr: 'Corriger votre page', en: 'Correct your page' },

@@ -1,10 +1,10 @@
 export const words = {
   tool: { fr: 'Sélection des champions', en: 'Champion selection' },
-  cohorts: { fr: 'Promotions et objectifs', en: 'Cohorts and goals' },
+  cohorts: { fr: 'Palmarès et objectifs', en: 'Cohorts and goals' },
   editions: { fr: 'Éditions nationales', en: 'National editions' },
   title: { fr: 'Titre', en: 'Title' },
   company: { fr: 'Entreprise', en: 'Company' },
-  track: { fr: 'Voie', en: 'Track' },
+  track: { fr: 'Catégorie', en: 'Category' },
   source: { fr: 'Source', en: 'Source' },
   asOf: { fr: 'Date de référence', en: 'Reference date' },
   year: { fr: 'Dernier exercice clos', en: 'Last completed financial year' },
@@ -69,7 +69,10 @@ export const refusals = {
     en: 'The financial year cannot be later than the reference date.',
   },
   NO_ANSWER: { fr: 'Évaluez au moins un critère.', en: 'Assess at least one criterion.' },
-  TOO_MANY_TRACKS: { fr: 'Vous pouvez créer {text} voies au plus.', en: 'You can have up to {text} tracks.' },
+  TOO_MANY_TRACKS: {
+    fr: 'Vous pouvez créer {text} catégories au plus.',
+    en: 'You can have up to {text} categories.',
+  },
   RESULT_CHANGED: {
     fr: 'La sélection a changé depuis l’affichage de cette page. Vérifiez la liste, puis publiez de nouveau.',
     en: 'The selection has changed since this page was shown. Check the list, then publish again.',
@@ -86,7 +89,7 @@ export const refusals = {
     fr: 'La date de référence ({day}) est dans le futur.',
     en: 'The reference date ({day}) is in the future.',
   },
-  TITLE_TAKEN: { fr: 'Une promotion porte déjà ce titre.', en: 'A cohort already has this title.' },
+  TITLE_TAKEN: { fr: 'Un palmarès porte déjà ce titre.', en: 'A cohort already has this title.' },
   ALREADY_WITHDRAWN: { fr: 'Le retrait est déjà enregistré.', en: 'The withdrawal is already recorded.' },
   DEADLINE_TOO_EARLY: {
     fr: 'L’échéance doit être postérieure à l’année de départ.',

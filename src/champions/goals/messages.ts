@@ -4,7 +4,7 @@ export const goalWords = {
   ...cohortWords,
   addGoal: { fr: 'Fixer un objectif', en: 'Set a goal' },
   goalLead: {
-    fr: 'L’objectif est public. Son suivi est mis à jour à chaque promotion publiée par le territoire.',
+    fr: 'L’objectif est public. Son suivi est mis à jour à chaque palmarès publié par le territoire.',
     en: 'The goal is public. Progress is updated each time the territory publishes a cohort.',
   },
   goal: { fr: 'Objectif', en: 'Goal' },
@@ -16,11 +16,11 @@ export const goalWords = {
   withdrawGoal: { fr: 'Retirer l’objectif', en: 'Withdraw the goal' },
   progress: { fr: 'Suivi', en: 'Progress' },
   progressNote: {
-    fr: 'Entreprises de la promotion qui atteignent le seuil, d’après leurs chiffres publics. Une entreprise n’est pas comptée si ses données montrent qu’elle atteignait déjà ce seuil l’année de départ.',
+    fr: 'Entreprises du palmarès qui atteignent le seuil, d’après leurs chiffres publics. Une entreprise n’est pas comptée si ses données montrent qu’elle atteignait déjà ce seuil l’année de départ.',
     en: 'Companies in the cohort that meet the threshold, based on their public figures. Those known to have already met it in the starting year are not counted.',
   },
   noProgress: {
-    fr: 'Résultat non connu : aucune promotion depuis l’année de départ.',
+    fr: 'Résultat non connu : aucun palmarès depuis l’année de départ.',
     en: 'Result not known: no cohort has been published since the starting year.',
   },
   reached: { fr: 'Seuil atteint', en: 'Threshold met' },

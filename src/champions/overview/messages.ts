@@ -15,8 +15,8 @@ export const overviewWords = {
   isPublished: { fr: 'Publiée', en: 'Published' },
   isNotPublished: { fr: 'Non publiée', en: 'Not published' },
   publicLead: {
-    fr: 'Chaque promotion est publiée avec sa méthode de sélection.',
+    fr: 'Chaque palmarès est publié avec sa méthode de sélection.',
     en: 'Each cohort is published with the way in which it was selected.',
   },
-  download: { fr: 'Télécharger les promotions', en: 'Download the cohorts' },
+  download: { fr: 'Télécharger les palmarès', en: 'Download the cohorts' },
 } as const;

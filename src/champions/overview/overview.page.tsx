@@ -31,7 +31,7 @@ export const workspace: WorkspaceSource = {
         path,
         label: { fr: 'Règles de sélection modifiées', en: 'Selection rules edited' },
       },
-      { event: 'cohort.published', path, label: { fr: 'Promotion publiée', en: 'Cohort published' } },
+      { event: 'cohort.published', path, label: { fr: 'Palmarès publié', en: 'Cohort published' } },
     ];
   },
   tasks: async () => [],

@@ -17,18 +17,18 @@ export const selectionWords = {
   },
   noCompany: { fr: 'Aucune entreprise ne correspond.', en: 'No company matches.' },
   noTrack: {
-    fr: 'Ajoutez une voie pour retenir des entreprises.',
-    en: 'Add a track to select companies.',
+    fr: 'Ajoutez une catégorie pour retenir des entreprises.',
+    en: 'Add a category to select companies.',
   },
   toComplete: {
-    fr: 'Certains seuils ou nombres de places ne sont pas connus, ou varient selon la source. Les entreprises concernées restent indécises. Complétez les règles, ou simulez d’autres seuils.',
-    en: 'Some thresholds or numbers of places are not known or vary by source, so the companies affected stay undecided. Complete the rules, or use “Try other thresholds”.',
+    fr: 'Certains seuils ou nombres de places ne sont pas connus, ou varient selon la source. Les entreprises concernées restent en suspens. Complétez les règles, ou simulez d’autres seuils.',
+    en: 'Some thresholds or numbers of places are not known or vary by source, so the companies affected stay pending. Complete the rules, or use “Try other thresholds”.',
   },
   sameSiren: {
     fr: 'Des entreprises retenues ont le même SIREN. Fusionnez-les dans l’annuaire, sinon elles compteront deux fois : ',
     en: 'Some selected companies share a SIREN. Merge them in the directory, or they will count twice: ',
   },
-  publish: { fr: 'Publier la promotion', en: 'Publish the cohort' },
+  publish: { fr: 'Publier le palmarès', en: 'Publish the cohort' },
   whatIf: { fr: 'Simuler d’autres seuils', en: 'Try other thresholds' },
   whatIfLead: {
     fr: 'Voyez quelles entreprises seraient ajoutées ou retirées. Laissez un champ vide pour garder la règle actuelle. Rien n’est enregistré.',
@@ -46,12 +46,12 @@ export const selectionWords = {
   byRules: { fr: 'Selon les règles', en: 'By the rules' },
   decide: { fr: 'Retenir ou écarter', en: 'Pick or set aside' },
   decideLead: {
-    fr: 'Votre décision l’emporte sur les règles de cette sélection. Vous pouvez la modifier à tout moment ; une promotion déjà publiée ne change pas.',
+    fr: 'Votre décision l’emporte sur les règles de cette sélection. Vous pouvez la modifier à tout moment ; un palmarès déjà publié ne change pas.',
     en: 'Your decision overrides the rules of this selection. You can change it at any time; a cohort that is already published does not change.',
   },
   pick: { fr: 'Retenir', en: 'Pick' },
   pickHint: {
-    fr: 'En plus des places prévues. Le motif sera public, avec la promotion, sauf si les règles retiennent aussi cette entreprise.',
+    fr: 'En plus des places prévues. Le motif sera public, avec le palmarès, sauf si les règles retiennent aussi cette entreprise.',
     en: 'In addition to the places in the rules. The reason will be public, with the cohort, unless the rules also select this company.',
   },
   setAside: { fr: 'Écarter', en: 'Set aside' },
@@ -81,7 +81,7 @@ export const selectionWords = {
   },
   met: { fr: 'Remplie', en: 'Met' },
   unmet: { fr: 'Non remplie', en: 'Not met' },
-  open: { fr: 'Indécise', en: 'Undecided' },
+  open: { fr: 'En suspens', en: 'Pending' },
   profile: { fr: 'Page de l’entreprise', en: 'Company page' },
   assess: { fr: 'Évaluer les critères', en: 'Assess the criteria' },
   assessLead: {
@@ -102,13 +102,13 @@ export const selectionWords = {
 
 export const verdictNames: Readonly<Record<Verdict, Said>> = {
   in: { fr: 'Retenue', en: 'Selected' },
-  undecided: { fr: 'Indécise', en: 'Undecided' },
+  undecided: { fr: 'En suspens', en: 'Pending' },
   out: { fr: 'Non retenue', en: 'Not selected' },
 };
 
 export const verdictCounts: Readonly<Record<Verdict, Said>> = {
   in: { fr: 'Retenues', en: 'Selected' },
-  undecided: { fr: 'Indécises', en: 'Undecided' },
+  undecided: { fr: 'En suspens', en: 'Pending' },
   out: { fr: 'Non retenues', en: 'Not selected' },
 };
 
@@ -118,7 +118,7 @@ export const handNames: Readonly<Record<'in' | 'out', Said>> = {
 };
 
 const reasons: Readonly<Record<Reason, Said>> = {
-  admitted: { fr: 'Voie de sélection', en: 'Qualifying track' },
+  admitted: { fr: 'Catégorie', en: 'Category' },
   promoted: { fr: 'Repêchée au titre du minimum par région', en: 'Selected to meet the regional minimum' },
   tied: { fr: 'Ex æquo à la dernière place', en: 'Tied for the last place' },
   missing_facts: { fr: 'Donnée manquante', en: 'Missing data' },
@@ -132,8 +132,8 @@ const reasons: Readonly<Record<Reason, Said>> = {
   },
   outranked: { fr: 'Classée après la dernière place', en: 'Ranked below the last place' },
   requirements_unmet: {
-    fr: 'Ne remplit les conditions d’aucune voie',
-    en: 'Does not meet the conditions of any track',
+    fr: 'Ne remplit les conditions d’aucune catégorie',
+    en: 'Does not meet the conditions of any category',
   },
 };
 

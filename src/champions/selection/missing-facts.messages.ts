@@ -9,7 +9,7 @@ export const missingWords = {
     en: 'The most useful comes first. You can also pick or set aside companies yourself, in the “Companies examined” tab.',
   },
   fact: { fr: 'Donnée manquante', en: 'Missing data' },
-  lacking: { fr: 'Indécises concernées', en: 'Undecided companies affected' },
+  lacking: { fr: 'Entreprises en suspens concernées', en: 'Pending companies affected' },
   settles: { fr: 'Tranchées par cette seule donnée', en: 'Decided by this alone' },
   fill: { fr: 'Pour la compléter', en: 'To fill it in' },
   table: { fr: 'Saisir dans le tableau', en: 'Enter in the table' },

@@ -5,14 +5,14 @@ export const resultWords = {
     en: (taken: string, places: string) => `Cut-off · places filled: ${taken} of ${places}`,
   },
   cutOff: { fr: 'Limite de sélection', en: 'Cut-off' },
-  nobody: { fr: 'Cette voie ne retient aucune entreprise', en: 'This track selects no company' },
+  nobody: { fr: 'Cette catégorie ne retient aucune entreprise', en: 'This category selects no company' },
   belowThreshold: { fr: 'Un seuil n’est pas atteint', en: 'One threshold is not met' },
   selectedElsewhere: { fr: 'Retenue autrement', en: 'Selected another way' },
   handDecisions: { fr: 'Décisions de l’équipe', en: 'The team’s decisions' },
-  undecided: { fr: 'Entreprises indécises', en: 'Undecided companies' },
+  undecided: { fr: 'Entreprises en suspens', en: 'Pending companies' },
   undecidedNote: {
-    fr: 'Celles à qui il manque le moins de données sont en premier.',
-    en: 'Those that lack the least data come first.',
+    fr: 'Les règles ne permettent pas encore de les retenir ou de les écarter. Celles à qui il manque le moins de données sont en premier.',
+    en: 'The rules cannot yet select them or rule them out. Those that lack the least data come first.',
   },
   missing: { fr: 'Ce qui manque pour décider', en: 'What is needed to decide' },
   teamOnlyFigure: {

@@ -15,7 +15,7 @@ export const sharedSirenWords = {
   toChoose: { fr: 'À choisir', en: 'To be chosen' },
   choose: { fr: 'Choisir l’organisation à retenir', en: 'Choose the organisation to use' },
   chooseLead: {
-    fr: 'Votre choix s’applique à toutes vos sélections et reste modifiable. Les annuaires et les promotions publiées ne changent pas.',
+    fr: 'Votre choix s’applique à toutes vos sélections et reste modifiable. Les annuaires et les palmarès publiés ne changent pas.',
     en: 'Your choice applies to all your selections and can be changed. Directories and published cohorts are not affected.',
   },
   territory: { fr: 'Territoire', en: 'Territory' },

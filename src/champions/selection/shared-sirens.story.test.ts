@@ -73,7 +73,7 @@ onPeople(
     const chosen = await choose('Océane');
     assert.deepEqual(examined(chosen), ['Océane']);
     assert.doesNotMatch(chosen.text, warning);
-    assert.match((await office.submit(outdated, 'Publier la promotion')).text, /La sélection a changé/);
+    assert.match((await office.submit(outdated, 'Publier le palmarès')).text, /La sélection a changé/);
     const [entry] = await listEntries(world.ctx, { subject: 'champions', limit: 1 });
     assert.equal(entry?.event, 'shared_siren.chosen');
 

@@ -18,16 +18,16 @@ export const showcaseWords = {
   winners: { fr: 'lauréates de l’appel', en: 'winners of the call' },
   assessed: { fr: (day: string) => `sélection au ${day}`, en: (day: string) => `selected as of ${day}` },
   how: { fr: 'Méthode de sélection', en: 'How they are selected' },
-  cohorts: { fr: 'Promotions', en: 'Cohorts' },
-  totals: { fr: 'La promotion en chiffres', en: 'The cohort in figures' },
+  cohorts: { fr: 'Palmarès', en: 'Cohorts' },
+  totals: { fr: 'Le palmarès en chiffres', en: 'The cohort in figures' },
   companies: { fr: 'Entreprises', en: 'Companies' },
   examined: {
     fr: (count: number) => `sur ${counted(count, 'fr', 'examinée')}`,
     en: (count: number) => `of ${counted(count, 'en', 'considered', 'considered')}`,
   },
   undecided: {
-    fr: (count: number) => `, dont ${counted(count, 'fr', 'indécise')}`,
-    en: (count: number) => `, ${counted(count, 'en', 'undecided', 'undecided')}`,
+    fr: (count: number) => `, dont ${counted(count, 'fr', 'en suspens', 'en suspens')}`,
+    en: (count: number) => `, ${counted(count, 'en', 'pending', 'pending')}`,
   },
   knownFor: {
     fr: (count: number, all: number) => `chiffre connu pour ${count}\u00a0sur\u00a0${all}`,
@@ -66,7 +66,7 @@ export const showcaseWords = {
   name: { fr: 'Nom', en: 'Name' },
   growth: { fr: 'Croissance', en: 'Growth' },
   apply: { fr: 'Filtrer', en: 'Filter' },
-  clear: { fr: 'Voir toute la promotion', en: 'See the whole cohort' },
+  clear: { fr: 'Voir tout le palmarès', en: 'See the whole cohort' },
   relevance: { fr: 'Pertinence', en: 'Relevance' },
   noMatch: { fr: 'Aucune entreprise ne répond à ces filtres.', en: 'No company matches these filters.' },
   unnamed: {
@@ -76,7 +76,7 @@ export const showcaseWords = {
   },
   notShown: {
     fr: (count: number) =>
-      `Entreprises de la promotion qui ne sont plus présentées ici, ni comptées dans les totaux : ${count}.`,
+      `Entreprises du palmarès qui ne sont plus présentées ici, ni comptées dans les totaux : ${count}.`,
     en: (count: number) =>
       `Companies of the cohort that are no longer shown here or included in the totals: ${count}.`,
   },
@@ -113,13 +113,13 @@ export const showcaseWords = {
     fr: 'Voir la sélection, sa méthode et ses sources',
     en: 'See the selection, its method and its sources',
   },
-  emptyTitle: { fr: 'Aucune promotion n’est encore publiée', en: 'No cohort has been published yet' },
+  emptyTitle: { fr: 'Aucun palmarès n’est encore publié', en: 'No cohort has been published yet' },
   emptyWhy: {
     fr: 'Les entreprises paraîtront ici dès qu’une sélection sera publiée. En attendant, l’annuaire présente toutes les organisations du territoire.',
     en: 'Companies will appear here once a selection is published. In the meantime, you can find all the territory’s organisations in the directory.',
   },
   directory: { fr: 'Parcourir l’annuaire', en: 'Browse the directory' },
-  manage: { fr: 'Sélectionner et publier une promotion', en: 'Select and publish a cohort' },
+  manage: { fr: 'Sélectionner et publier un palmarès', en: 'Select and publish a cohort' },
   memberOf: { fr: 'Tech Champion', en: 'Tech Champion' },
   kind: { fr: 'Type', en: 'Type' },
   founders: { fr: 'Fondateurs', en: 'Founders' },

@@ -79,7 +79,7 @@ export const convocationWords = {
       count === 0 ? '' : `${count} without a known address: deliver on paper, then record it here`,
   },
   agenda: { fr: 'Ordre du jour à envoyer', en: 'Agenda to be sent' },
-  fingerprint: { fr: 'Empreinte', en: 'Checksum' },
+  fingerprint: { fr: 'Code de contrôle', en: 'Check code' },
   fingerprintHint: {
     fr: 'Ce code (SHA-256) permet de vérifier que la date, le lieu, l’ordre du jour, les notes et les pièces n’ont pas changé.',
     en: 'This code (SHA-256) lets anyone check that the date, place, agenda, notes and attachments have not changed.',

@@ -31,7 +31,7 @@ story(
     );
     assert.doesNotMatch(sheet.text, /non connu|Envoyé en préfecture|Mis en ligne/);
     assert.match(sheet.text, /Exemple, sans valeur juridique/);
-    assert.doesNotMatch(sheet.text, /Empreinte|empreinte/);
+    assert.doesNotMatch(sheet.text, /empreinte|code de contrôle/i);
     const before = await fileAt(world, `${address}/extrait.pdf`);
     assert.deepEqual(await fileAt(world, `${address}/extrait.pdf`), before, 'the same facts, the same bytes');
 

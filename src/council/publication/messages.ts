@@ -213,7 +213,7 @@ export const extractWords = {
     fr: (day: string) => `Publié le ${day}. Ce fichier ne sera plus modifié.`,
     en: (day: string) => `Published on ${day}. This file will not change.`,
   },
-  print: { fr: 'Empreinte SHA-256', en: 'SHA-256 checksum' },
+  print: { fr: 'Code de contrôle (SHA-256)', en: 'Check code (SHA-256)' },
   today: {
     fr: 'L’extrait à jour (PDF)',
     en: 'Up-to-date extract (PDF)',

@@ -5,8 +5,8 @@ export const evidenceWords = {
   I: { fr: 'déduit, avec explication', en: 'inferred, with an explanation' },
   '?': { fr: 'non établi', en: 'not established' },
   badges: {
-    fr: { S: 'sourcé', P: 'rapporté', I: 'déduit', '?': 'non établi' },
-    en: { S: 'sourced', P: 'reported', I: 'inferred', '?': 'not established' },
+    fr: { S: 'source directe', P: 'rapporté', I: 'déduit', '?': 'non établi' },
+    en: { S: 'direct source', P: 'reported', I: 'inferred', '?': 'not established' },
   },
   showMarks: { fr: 'Afficher l’origine de chaque information', en: 'Show where each fact comes from' },
   marksKey: { fr: 'Légende des niveaux de fiabilité', en: 'Key to reliability levels' },
@@ -75,7 +75,7 @@ export const evidenceWords = {
     fr: (date: string) => `Retirée le ${date}`,
     en: (date: string) => `Withdrawn on ${date}`,
   },
-  fingerprint: { fr: 'Empreinte', en: 'Checksum' },
+  fingerprint: { fr: 'Code de contrôle', en: 'Check code' },
 } as const;
 
 function monthsFr(months: number): string {

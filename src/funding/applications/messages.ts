@@ -28,7 +28,7 @@ export const applicationWords = {
   books: { fr: 'Comptes', en: 'Accounts' },
   realBooks: { fr: 'Réels', en: 'Real' },
   rehearsalBooks: { fr: 'D’essai', en: 'Rehearsal' },
-  notManaged: { fr: 'vous ne gérez pas cette enveloppe', en: 'you do not manage this budget' },
+  notManaged: { fr: 'vous ne gérez pas ce fonds', en: 'you do not manage this fund' },
   late: { fr: 'En retard', en: 'Late' },
   filedAs: { fr: 'Nom dans les documents', en: 'Name in the documents' },
   manager: { fr: 'En attente du gestionnaire', en: 'Waiting for the manager' },
@@ -253,7 +253,7 @@ export const stepDone = {
 
 /** The links to these steps once there is something to edit. */
 export const editTitles = {
-  waiveReport: { fr: 'Modifier la dispense de rapport final', en: 'Edit the waiver of the final report' },
+  waiveReport: { fr: 'Modifier la clôture sans rapport', en: 'Edit the closing without a report' },
   amend: { fr: 'Modifier le projet d’avenant', en: 'Edit the draft amendment' },
   claim: { fr: 'Modifier le titre de recette', en: 'Edit the repayment claim' },
 } as const;
@@ -292,16 +292,16 @@ export const stepLeads = {
     en: 'You give up the whole award and leave the list of winners. Its amount may go to an applicant on the waiting list.',
   },
   recordDecline: {
-    fr: 'Pour un lauréat qui vous a dit renoncer. Toute l’aide revient à l’enveloppe, et peut aller à la liste d’attente. Il quitte la liste des lauréats et en est prévenu.',
-    en: 'For a winner who told you that they decline. The whole award returns to the budget, and can go to the waiting list. They leave the list of winners and are notified.',
+    fr: 'Pour un lauréat qui vous a dit renoncer. Toute l’aide revient au fonds, et peut aller à la liste d’attente. Il quitte la liste des lauréats et en est prévenu.',
+    en: 'For a winner who told you that they decline. The whole award returns to the fund, and can go to the waiting list. They leave the list of winners and are notified.',
   },
   propose: {
     fr: 'Rien n’est encore engagé. Si vous modifiez des conditions déjà votées, il faudra un nouveau vote.',
     en: 'Nothing is committed yet. If you change terms that were voted on, a new vote is needed.',
   },
   award: {
-    fr: 'Toutes les tranches sont engagées sur l’enveloppe. La décision, ses motifs et ses conditions deviennent publics.',
-    en: 'The amount of all instalments is committed in the budget. The decision, its reasons and its terms become public.',
+    fr: 'Toutes les tranches sont engagées sur le fonds. La décision, ses motifs et ses conditions deviennent publics.',
+    en: 'The amount of all instalments is committed in the fund. The decision, its reasons and its terms become public.',
   },
   refuse: {
     fr: 'Le demandeur reçoit vos motifs. Un refus n’est pas publié. Vous pourrez le retirer en cas d’erreur.',
@@ -356,24 +356,24 @@ export const stepLeads = {
     en: 'You can correct the costs as long as nothing has been paid or claimed back on this report. The beneficiary gets a new statement.',
   },
   recover: {
-    fr: 'Les sommes encaissées sont comptées à part. Elles ne sont pas reversées à l’enveloppe.',
-    en: 'Amounts received are counted separately. They are not added back to the budget.',
+    fr: 'Les sommes encaissées sont comptées à part. Elles ne sont pas reversées au fonds.',
+    en: 'Amounts received are counted separately. They are not added back to the fund.',
   },
   value: {
     fr: 'Cette estimation n’est pas publiée. Les comptes conservent le coût d’origine.',
     en: 'This estimate is not published. The accounts keep the original cost.',
   },
   decommit: {
-    fr: 'Le montant qui n’est pas encore dû est rendu à l’enveloppe. Le bénéficiaire est prévenu.',
-    en: 'The amount not yet payable is returned to the budget. The beneficiary is notified.',
+    fr: 'Le montant qui n’est pas encore dû est rendu au fonds. Le bénéficiaire est prévenu.',
+    en: 'The amount not yet payable is returned to the fund. The beneficiary is notified.',
   },
   amend: {
     fr: 'Modifiez les montants, les dates ou le bénéficiaire. L’aide ne change qu’une fois l’avenant approuvé.',
     en: 'Change the amounts, the dates or the beneficiary. The award changes only once the amendment is approved.',
   },
   approveAmendment: {
-    fr: 'Si l’aide augmente, la différence est engagée sur l’enveloppe. Si elle diminue, la différence est rendue à l’enveloppe. L’avenant devient public et le bénéficiaire est prévenu.',
-    en: 'Any increase is committed from the budget, and any decrease is returned to it. The amendment becomes public and the beneficiary is notified.',
+    fr: 'Si l’aide augmente, la différence est engagée sur le fonds. Si elle diminue, la différence est rendue au fonds. L’avenant devient public et le bénéficiaire est prévenu.',
+    en: 'Any increase is committed from the fund, and any decrease is returned to it. The amendment becomes public and the beneficiary is notified.',
   },
   abandonAmendment: {
     fr: 'L’aide garde ses conditions actuelles.',
@@ -396,8 +396,8 @@ export const stepLeads = {
     en: 'The beneficiary is told that this repayment is no longer requested.',
   },
   waiveReport: {
-    fr: 'Si le bénéficiaire ne remettra pas son rapport final, cette dispense arrête les relances et solde l’aide, une fois terminé tout recouvrement en cours. Elle ne réclame aucun remboursement : ouvrez un recouvrement pour les sommes non justifiées.',
-    en: 'If the beneficiary will not submit a final report, this waiver stops the reminders and closes the award, once any recovery has ended. It claims nothing back: start a recovery for amounts that are not justified.',
+    fr: 'Si le bénéficiaire ne remettra pas son rapport final, cette décision arrête les relances et solde l’aide, une fois terminé tout recouvrement en cours. Elle ne réclame aucun remboursement : ouvrez un recouvrement pour les sommes non justifiées.',
+    en: 'If the beneficiary will not submit a final report, this decision stops the reminders and closes the award, once any recovery has ended. It claims nothing back: start a recovery for amounts that are not justified.',
   },
   noteInsolvency: {
     fr: 'En cas de sauvegarde, de redressement ou de liquidation, la créance doit être déclarée dans les deux mois suivant l’annonce au BODACC (code de commerce, art. R622-24).',
@@ -415,14 +415,14 @@ export const stepWords = {
     en: 'Require a yearly report, except for grants',
   },
   noYearly: { fr: 'Aucun', en: 'None' },
-  waivedOn: { fr: 'Dispense de rapport final, le {day}', en: 'Final report waived on {day}' },
+  waivedOn: { fr: 'Rapport final non exigé, le {day}', en: 'Final report not required, on {day}' },
   waiverHint: {
     fr: 'Le bénéficiaire les reçoit. Ils ne sont pas publics.',
     en: 'The beneficiary receives them. They are not public.',
   },
   waiverEditHint: {
-    fr: 'Videz ce champ pour retirer la dispense : le rapport final sera de nouveau attendu.',
-    en: 'Clear this field to withdraw the waiver: the final report will be due again.',
+    fr: 'Videz ce champ pour retirer cette décision : le rapport final sera de nouveau attendu.',
+    en: 'Clear this field to withdraw this decision: the final report will be due again.',
   },
   reference: { fr: 'Référence de la décision', en: 'Reference of the decision' },
   checked: { fr: 'Conditions que vous avez vérifiées', en: 'Conditions that you have checked' },

@@ -42,8 +42,8 @@ export const auditWords = {
   },
   proof: { fr: 'Preuve', en: 'Proof' },
   head: {
-    fr: 'Empreinte du journal lors de la création du rapport',
-    en: 'Checksum of the audit log when the report was generated',
+    fr: 'Code de contrôle du journal lors de la création du rapport',
+    en: 'Check code of the audit log when the report was generated',
   },
   moved: {
     fr: 'Des opérations ont été enregistrées pendant la création de ce rapport. Générez-le de nouveau avant de le citer.',
@@ -58,8 +58,8 @@ export const auditWords = {
 export const proofWords = {
   title: { fr: 'Vérifier les comptes', en: 'Verify the accounts' },
   lead: {
-    fr: 'La vérification recalcule toutes les enveloppes, réelles ou d’essai, depuis la première écriture.',
-    en: 'The check recalculates all real and rehearsal budgets from the first entry.',
+    fr: 'La vérification recalcule tous les fonds, réels ou d’essai, depuis la première écriture.',
+    en: 'The check recalculates all real and rehearsal funds from the first entry.',
   },
   intact: {
     fr: (count: number) => `Comptes intacts : ${formatNumber(count, 'fr')} écriture${count > 1 ? 's' : ''}.`,
@@ -73,8 +73,8 @@ export const proofWords = {
   },
   checked: { fr: 'Contrôles effectués', en: 'Checks performed' },
   journal: {
-    fr: 'Vérifier aussi le journal, qui contient les empreintes',
-    en: 'Also verify the audit log, which holds the checksums',
+    fr: 'Vérifier aussi le journal, qui contient les codes de contrôle',
+    en: 'Also verify the audit log, which holds the check codes',
   },
 } as const;
 
@@ -84,8 +84,8 @@ export const checkWords: readonly Said[] = [
     en: 'Each type of entry debits and credits the correct accounts.',
   },
   {
-    fr: 'Chaque écriture correspond à son empreinte dans le journal, et aucune ne manque.',
-    en: 'Each entry matches its checksum in the audit log, and none is missing.',
+    fr: 'Chaque écriture correspond à son code de contrôle dans le journal, et aucune ne manque.',
+    en: 'Each entry matches its check code in the audit log, and none is missing.',
   },
   {
     fr: 'Aucun compte n’est à découvert en fin de journée.',
@@ -104,12 +104,12 @@ export const checkWords: readonly Said[] = [
     en: 'The balances of closed periods have not changed.',
   },
   {
-    fr: 'Les enveloppes, les appels, les demandes, les conditions, les décisions, les comptes bancaires, les approbations, les fichiers de virements, les relevés et les clôtures correspondent à leurs empreintes, et aucun ne manque.',
-    en: 'Budgets, calls, applications, terms, decisions, bank accounts, approvals, transfer files, statements and closings match their checksums, and none is missing.',
+    fr: 'Les fonds, les appels, les demandes, les conditions, les décisions, les comptes bancaires, les approbations, les fichiers de virements, les relevés et les clôtures correspondent à leurs codes de contrôle, et aucun ne manque.',
+    en: 'Funds, calls, applications, terms, decisions, bank accounts, approvals, transfer files, statements and closings match their check codes, and none is missing.',
   },
   {
-    fr: 'Les apports en nature correspondent à leurs empreintes, et aucun ne manque. Chacun a un justificatif et, s’il a une valeur, une méthode d’estimation.',
-    en: 'In-kind contributions match their checksums, and none is missing. Each has supporting evidence and, if it has a value, a valuation method.',
+    fr: 'Les apports en nature correspondent à leurs codes de contrôle, et aucun ne manque. Chacun a un justificatif et, s’il a une valeur, une méthode d’estimation.',
+    en: 'In-kind contributions match their check codes, and none is missing. Each has supporting evidence and, if it has a value, a valuation method.',
   },
 ];
 
@@ -119,8 +119,8 @@ const faultWords: Record<BooksFault['fault'], Said> = {
     en: 'Entries of type “{text}” no longer use the correct accounts.',
   },
   ENTRY_UNSEALED: {
-    fr: 'L’écriture {text} n’a pas d’empreinte dans le journal.',
-    en: 'Entry {text} has no checksum in the audit log.',
+    fr: 'L’écriture {text} n’a pas de code de contrôle dans le journal.',
+    en: 'Entry {text} has no check code in the audit log.',
   },
   ENTRY_ALTERED: { fr: 'L’écriture {text} a été modifiée.', en: 'Entry {text} was altered.' },
   ENTRY_MISSING: { fr: 'L’écriture {text} a disparu.', en: 'Entry {text} has disappeared.' },
@@ -145,20 +145,20 @@ const faultWords: Record<BooksFault['fault'], Said> = {
     en: 'Payment order {text} was settled twice.',
   },
   CLOSING_DIFFERS: {
-    fr: 'La clôture de l’enveloppe {text} au {day} ne correspond pas au journal.',
-    en: 'The closing of budget {text} on {day} does not match the audit log.',
+    fr: 'La clôture du fonds {text} au {day} ne correspond pas au journal.',
+    en: 'The closing of fund {text} on {day} does not match the audit log.',
   },
   IN_KIND_UNSOUND: {
     fr: 'L’apport en nature {text} est incomplet ou lié à la mauvaise aide.',
     en: 'In-kind contribution {text} is incomplete or linked to the wrong award.',
   },
   ROW_UNSEALED: {
-    fr: '{text} n’a pas d’empreinte dans le journal.',
-    en: '{text} has no checksum in the audit log.',
+    fr: '{text} n’a pas de code de contrôle dans le journal.',
+    en: '{text} has no check code in the audit log.',
   },
   ROW_ALTERED: {
-    fr: '{text} ne correspond plus à son empreinte.',
-    en: '{text} no longer matches its checksum.',
+    fr: '{text} ne correspond plus à son code de contrôle.',
+    en: '{text} no longer matches its check code.',
   },
   ROW_MISSING: { fr: '{text} a disparu.', en: '{text} has disappeared.' },
   SENDING_DIFFERS: {
@@ -172,7 +172,7 @@ const faultWords: Record<BooksFault['fault'], Said> = {
 };
 
 const rowWords: Readonly<Record<string, Said>> = {
-  envelope: { fr: 'L’enveloppe', en: 'Budget' },
+  envelope: { fr: 'Le fonds', en: 'Fund' },
   application: { fr: 'La demande', en: 'Application' },
   bank_account: { fr: 'Le compte bancaire', en: 'Bank account' },
   approval: { fr: 'L’approbation de l’ordre', en: 'The approval of payment order' },

@@ -4,7 +4,7 @@ export const timelineWords = {
   accepted: { fr: 'Acceptation', en: 'Accepted' },
   awaitsHolder: { fr: 'Attendue', en: 'Awaited' },
   finalReport: { fr: 'Rapport final', en: 'Final report' },
-  waived: { fr: 'Dispensé', en: 'Waived' },
+  waived: { fr: 'Non exigé', en: 'Not required' },
   plannedFor: { fr: (day: string) => `Prévue le ${day}`, en: (day: string) => `Planned for ${day}` },
   paidOn: { fr: (day: string) => `Payée le ${day}`, en: (day: string) => `Paid on ${day}` },
   dueBy: { fr: (day: string) => `Attendu le ${day}`, en: (day: string) => `Due by ${day}` },

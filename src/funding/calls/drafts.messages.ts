@@ -6,8 +6,8 @@ export const callDraftWords = {
   draft: { fr: 'Cet appel est un brouillon', en: 'This call is a draft' },
   drafts: { fr: 'Appels en brouillon', en: 'Draft calls' },
   isPrivate: {
-    fr: 'Seuls les gestionnaires de l’enveloppe le voient. Il sera publié avec son questionnaire.',
-    en: 'Only the budget’s managers can see it. It will be published with its questionnaire.',
+    fr: 'Seuls les gestionnaires du fonds le voient. Il sera publié avec son questionnaire.',
+    en: 'Only the fund’s managers can see it. It will be published with its questionnaire.',
   },
   editQuestionnaire: { fr: 'Modifier le questionnaire', en: 'Edit the questionnaire' },
   finish: { fr: 'Relire et publier l’appel', en: 'Check and publish the call' },

@@ -144,8 +144,8 @@ export const callWords = {
   from: { fr: 'dès ce seuil', en: 'at or above this threshold' },
   laureates: { fr: 'Lauréats', en: 'Winners' },
   openAfterAwards: {
-    fr: 'Des aides sont déjà attribuées, mais l’appel reste ouvert. Une nouvelle demande ne peut être financée que sur ce qui reste de l’enveloppe.',
-    en: 'Some awards have already been made, but the call is still open. A new application can only be funded from what is left of the budget.',
+    fr: 'Des aides sont déjà attribuées, mais l’appel reste ouvert. Une nouvelle demande ne peut être financée que sur ce qui reste du fonds.',
+    en: 'Some awards have already been made, but the call is still open. A new application can only be funded from what is left of the fund.',
   },
   staysOpen: {
     fr: 'Décider ne ferme pas l’appel : sa page continue d’inviter à déposer, à côté des lauréats. Pour le fermer, avancez sa date de clôture :',

@@ -88,7 +88,7 @@ story('a manager who presides voids the vote, even resigning at once, and is nev
   assert.deepEqual(await award(world), ['VOTE_INTRUDED']);
   await seat(clerk, 'fund-manager', '2026-12-02');
   world.at('2026-12-02T09:00:00Z');
-  assert.match((await name(world, 'fund-manager')).text, /Cette personne gère l’enveloppe/);
+  assert.match((await name(world, 'fund-manager')).text, /Cette personne gère le fonds/);
 });
 
 story('an interest acquired after the referral voids the vote; the next keeps it out', async (world) => {

@@ -110,7 +110,7 @@ story('the operator alone constitutes the committee, once; both forms say every 
     'member-3-email': 'fund-manager@exemple.invalid',
     'member-4-presides': 'yes',
   });
-  assert.match(bad.text, /figure déjà.*gère l’enveloppe.*et un seul/);
+  assert.match(bad.text, /figure déjà.*gère le fonds.*et un seul/);
   assert.equal((await send({ 'member-1-email': 'beneficiary-2@exemple.invalid' })).status, 200);
   assert.match((await send({ once: 'another-key' })).text, /a déjà son comité/);
   assert.match((await world.visitor().get('/entrer-comme')).text, /Membre 3 du comité \(fictif\)/);

@@ -104,8 +104,8 @@ export const committeeWords = {
   sitting: { fr: 'Séance', en: 'Meeting' },
   next: { fr: 'Prochaine étape', en: 'Next step' },
   managerCannotName: {
-    fr: 'Vous gérez cette enveloppe : les membres de son comité doivent être choisis par une autre personne de l’équipe de l’opérateur.',
-    en: 'You manage this budget, so someone else from the operator’s team must choose the members of its committee.',
+    fr: 'Vous gérez ce fonds : les membres de son comité doivent être choisis par une autre personne de l’équipe de l’opérateur.',
+    en: 'You manage this fund, so someone else from the operator’s team must choose the members of its committee.',
   },
   convene: { fr: 'Convoquer le comité', en: 'Convene the committee' },
   hold: { fr: 'Tenir la séance', en: 'Hold the meeting' },
@@ -143,19 +143,19 @@ export const minutesStateNames = {
 export type CommitteeRefusal = keyof typeof committeeRefusals;
 export const committeeRefusals = {
   COMMITTEE_EXISTS: {
-    fr: 'Cette enveloppe a déjà son comité.',
-    en: 'This budget already has a committee.',
+    fr: 'Ce fonds a déjà son comité.',
+    en: 'This fund already has a committee.',
   },
   NO_COMMITTEE: {
-    fr: 'L’opérateur n’a pas encore constitué le comité de cette enveloppe.',
-    en: 'The operator has not set up this budget’s committee yet.',
+    fr: 'L’opérateur n’a pas encore constitué le comité de ce fonds.',
+    en: 'The operator has not set up this fund’s committee yet.',
   },
   ALREADY_NAMED: { fr: 'Cette personne est déjà nommée.', en: 'This person is already appointed.' },
   ALREADY_REVOKED: { fr: 'Cette nomination est déjà révoquée.', en: 'This appointment is already revoked.' },
   MEMBER_TWICE: { fr: 'Cette personne figure déjà plus haut.', en: 'This person is already listed above.' },
   MEMBER_MANAGES: {
-    fr: 'Cette personne gère l’enveloppe : elle ne peut pas voter sur ses propres propositions.',
-    en: 'This person manages the budget and cannot vote on their own proposals.',
+    fr: 'Cette personne gère le fonds : elle ne peut pas voter sur ses propres propositions.',
+    en: 'This person manages the fund and cannot vote on their own proposals.',
   },
   TOO_FEW_MEMBERS: { fr: 'Nommez au moins deux membres.', en: 'Appoint at least two members.' },
   ONE_PRESIDENT: {

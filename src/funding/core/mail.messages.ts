@@ -58,8 +58,8 @@ export const mailWords = {
     en: 'You no longer need to submit a final report. Reasons: {text}',
   },
   reportRequired: {
-    fr: 'La dispense de rapport final est retirée. Ce rapport vous est de nouveau demandé.',
-    en: 'The waiver has been withdrawn. Your final report is due again.',
+    fr: 'La décision de ne pas exiger le rapport final est retirée. Ce rapport vous est de nouveau demandé.',
+    en: 'The decision not to require your final report has been withdrawn. The report is due again.',
   },
   copySent: {
     fr: 'Un exemplaire de la convention signée est à vérifier.',
@@ -97,12 +97,12 @@ export const mailWords = {
     en: '{amount} will not be paid. Reason: {text}',
   },
   declined: {
-    fr: 'Le bénéficiaire renonce à l’aide de {amount}. Ce montant revient à l’enveloppe et peut être attribué à un autre candidat.',
-    en: 'The beneficiary has declined the award of {amount}. This amount returns to the budget and can be awarded to another applicant.',
+    fr: 'Le bénéficiaire renonce à l’aide de {amount}. Ce montant revient au fonds et peut être attribué à un autre candidat.',
+    en: 'The beneficiary has declined the award of {amount}. This amount returns to the fund and can be awarded to another applicant.',
   },
   declinedWithReasons: {
-    fr: 'Le bénéficiaire renonce à l’aide de {amount}. Ce montant revient à l’enveloppe et peut être attribué à un autre candidat. Motif : {text}',
-    en: 'The beneficiary has declined the award of {amount}. This amount returns to the budget and can be awarded to another applicant. Reason: {text}',
+    fr: 'Le bénéficiaire renonce à l’aide de {amount}. Ce montant revient au fonds et peut être attribué à un autre candidat. Motif : {text}',
+    en: 'The beneficiary has declined the award of {amount}. This amount returns to the fund and can be awarded to another applicant. Reason: {text}',
   },
   declineRecorded: {
     fr: 'Votre renonciation à l’aide de {amount} est enregistrée. Cette aide ne vous sera pas versée. En cas d’erreur, écrivez au gestionnaire depuis votre dossier.',

@@ -14,7 +14,7 @@ export const fundingWords = {
     en: 'Practice run: these accounts, their beneficiaries and their amounts are fictitious.',
   },
   unknown: { fr: 'non connu', en: 'not known' },
-  envelope: { fr: 'Enveloppe', en: 'Budget' },
+  envelope: { fr: 'Fonds', en: 'Fund' },
   axis: { fr: 'Axe', en: 'Priority area' },
   year: { fr: 'Année', en: 'Year' },
   manager: { fr: 'Gestionnaire', en: 'Manager' },
@@ -85,8 +85,8 @@ export const awaitedNames = {
 export const selectionWords = {
   awaited: { fr: 'Étape attendue', en: 'Step awaited' },
   notYours: {
-    fr: 'Vous ne gérez pas cette enveloppe, ou vous avez un intérêt dans ce dossier.',
-    en: 'You do not manage this budget, or you have an interest in this application.',
+    fr: 'Vous ne gérez pas ce fonds, ou vous avez un intérêt dans ce dossier.',
+    en: 'You do not manage this fund, or you have an interest in this application.',
   },
   saveAndNext: { fr: 'Enregistrer et passer au suivant', en: 'Save and go to the next' },
   seeLeftOut: { fr: 'Voir ces lignes et leur cause', en: 'See these rows and why' },

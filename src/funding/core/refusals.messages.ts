@@ -30,12 +30,12 @@ export const fundingRefusals = {
   },
   ...closingRefusals,
   OVER_ENVELOPE: {
-    fr: 'Il faudrait {amount} d’autorisations d’engagement ; il en reste {limit} dans l’enveloppe.',
-    en: 'This requires {amount} in commitment authorisations, but the budget has only {limit} left.',
+    fr: 'Il faudrait {amount} d’autorisations d’engagement ; il en reste {limit} dans le fonds.',
+    en: 'This requires {amount} in commitment authorisations, but the fund has only {limit} left.',
   },
   OVER_CREDITS: {
-    fr: 'Il faudrait {amount} de crédits de paiement ; il en reste {limit} dans l’enveloppe.',
-    en: 'This requires {amount} in payment appropriations, but the budget has only {limit} left.',
+    fr: 'Il faudrait {amount} de crédits de paiement ; il en reste {limit} dans le fonds.',
+    en: 'This requires {amount} in payment appropriations, but the fund has only {limit} left.',
   },
   OVER_BALANCE: {
     fr: 'Cette opération porte sur {amount}, mais il ne reste que {limit}.',
@@ -109,8 +109,8 @@ export const fundingRefusals = {
     en: 'This IBAN has the wrong check digits or length. Check it against your bank details.',
   },
   ACCOUNT_IN_USE: {
-    fr: 'Cette enveloppe a déjà des ordres de paiement : son IBAN ne peut plus être modifié.',
-    en: 'This budget already has payment orders, so its IBAN cannot be changed.',
+    fr: 'Ce fonds a déjà des ordres de paiement : son IBAN ne peut plus être modifié.',
+    en: 'This fund already has payment orders, so its IBAN cannot be changed.',
   },
   ...siretRefusals,
   SIRET_AWAITED: {

@@ -16,8 +16,8 @@ export const differenceWords = {
     en: 'A linked company declared {amount} on {day}.',
   },
   otherHidden: {
-    fr: 'Le même bénéficiaire, ou une entreprise liée, a déclaré un montant plus élevé au cours des trois dernières années, pour une enveloppe que vous ne gérez pas. L’opérateur peut voir ce montant.',
-    en: 'In the last three years, the same beneficiary or a linked company declared a higher amount when applying to a budget that you do not manage. The operator can see that amount.',
+    fr: 'Le même bénéficiaire, ou une entreprise liée, a déclaré un montant plus élevé au cours des trois dernières années, pour un fonds que vous ne gérez pas. L’opérateur peut voir ce montant.',
+    en: 'In the last three years, the same beneficiary or a linked company declared a higher amount when applying to a fund that you do not manage. The operator can see that amount.',
   },
   total: {
     fr: 'Avec le montant le plus élevé et cette aide, le total sur trois ans serait de {amount}, pour un plafond de {limit}.',

@@ -26,7 +26,7 @@ export const bulkWords = {
     en: (count: number) => `Only the first ${count} are shown.`,
   },
   withdrawRefusals: { fr: 'Retirer ces refus', en: 'Withdraw these refusals' },
-  notManaged: { fr: 'Vous ne gérez pas cette enveloppe.', en: 'You do not manage this budget.' },
+  notManaged: { fr: 'Vous ne gérez pas ce fonds.', en: 'You do not manage this fund.' },
   rate: { fr: 'Taux appliqué au montant demandé', en: 'Rate applied to the amount requested' },
   rateHint: {
     fr: 'En pourcentage. Si ce champ est vide, le montant est celui des conditions proposées, ou à défaut le montant demandé.',
@@ -127,8 +127,8 @@ export const bulkRefusals = {
     en: 'Enter an advance of less than 100%.',
   },
   SHORTFALL: {
-    fr: 'Il manque {amount} dans l’enveloppe « {text} ». Aucune aide n’est attribuée. Réduisez des montants ou retenez moins de dossiers.',
-    en: 'The budget “{text}” is short of {amount}. No award is made. Reduce some amounts or choose fewer applications.',
+    fr: 'Il manque {amount} dans le fonds « {text} ». Aucune aide n’est attribuée. Réduisez des montants ou retenez moins de dossiers.',
+    en: 'The fund “{text}” is short of {amount}. No award is made. Reduce some amounts or choose fewer applications.',
   },
   NONE_SELECTED: {
     fr: 'Aucun dossier de cette sélection n’est en attente de décision. Revenez à la liste et cochez des dossiers en attente de décision.',

@@ -21,8 +21,8 @@ const lead = {
 const refusals = {
   ...fundingRefusals,
   FIXED_BY_AWARD: {
-    fr: 'Le SIRET ne peut plus changer : une aide a déjà été attribuée sur cette enveloppe.',
-    en: 'The SIRET cannot be changed because an award has already been made from this budget.',
+    fr: 'Le SIRET ne peut plus changer : une aide a déjà été attribuée sur ce fonds.',
+    en: 'The SIRET cannot be changed because an award has already been made from this fund.',
   },
 };
 

@@ -81,7 +81,7 @@ export const factFormWords = {
 } as const;
 
 export const sheetKindNames = {
-  envelope: { fr: 'Une enveloppe', en: 'A budget' },
+  envelope: { fr: 'Un fonds', en: 'A fund' },
   scheme: { fr: 'Un dispositif', en: 'A scheme' },
   deal: { fr: 'Un investissement', en: 'An investment' },
   call: { fr: 'Un appel', en: 'A call' },

@@ -22,7 +22,7 @@ export const entryWords = {
   reverse: { fr: 'Contre-passer', en: 'Reverse' },
   countsOn: { fr: 'Date d’effet', en: 'Effective date' },
   writtenAt: { fr: 'Enregistrée le', en: 'Recorded on' },
-  towards: { fr: 'Vers l’enveloppe', en: 'Destination budget' },
+  towards: { fr: 'Vers le fonds', en: 'Destination fund' },
   award: { fr: 'Décision, vote et preuves', en: 'Decision, vote and evidence' },
   resolves: { fr: 'Ordre soldé', en: 'Payment order settled' },
   resolvedBy: { fr: 'Soldé par', en: 'Settled by' },

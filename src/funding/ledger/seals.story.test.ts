@@ -54,7 +54,7 @@ onPeople('an account, an approval or a closing is not changed, removed or added 
   const { text } = await world.visitor().get('/financements/verification');
   assert.match(
     text,
-    /Le compte bancaire \S+ ne correspond plus à son empreinte/,
+    /Le compte bancaire \S+ ne correspond plus à son code de contrôle/,
     'even in a journalled transaction',
   );
 });

@@ -34,8 +34,8 @@ export function mayConstitute(hand: ActionContext, envelope: Envelope): boolean 
 
 export const voidVotes = {
   VOTE_INTRUDED: {
-    fr: 'Le dernier vote n’est pas valable : une personne a siégé ou présidé alors qu’elle n’était pas nommée par l’opérateur, avait été révoquée ou gérait l’enveloppe.',
-    en: 'The last vote is not valid: one of the members or the chair was not appointed by the operator, had their appointment revoked or manages the budget.',
+    fr: 'Le dernier vote n’est pas valable : une personne a siégé ou présidé alors qu’elle n’était pas nommée par l’opérateur, avait été révoquée ou gérait le fonds.',
+    en: 'The last vote is not valid: one of the members or the chair was not appointed by the operator, had their appointment revoked or manages the fund.',
   },
   VOTE_INQUORATE: {
     fr: 'Le dernier vote n’est pas valable : trop peu de membres nommés par l’opérateur ont voté eux-mêmes. Les pouvoirs, les mains levées et les bulletins secrets ne comptent pas.',

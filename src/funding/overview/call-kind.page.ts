@@ -23,20 +23,20 @@ import { grantCallsUnderWay } from './call-tasks.page.ts';
 const grantKindWords = {
   prize: { fr: 'Un financement', en: 'Funding' },
   about: {
-    fr: 'Une subvention, un prêt ou une avance, pris sur une enveloppe.',
-    en: 'A grant, a loan or an advance, paid from a budget.',
+    fr: 'Une subvention, un prêt ou une avance, pris sur un fonds.',
+    en: 'A grant, a loan or an advance, paid from a fund.',
   },
   from: {
-    fr: (name: string) => `Sur l’enveloppe « ${name} »`,
-    en: (name: string) => `From the budget “${name}”`,
+    fr: (name: string) => `Sur le fonds « ${name} »`,
+    en: (name: string) => `From the fund “${name}”`,
   },
   budgetFirst: {
-    fr: 'Vous indiquerez d’abord le montant de l’enveloppe et qui paie.',
-    en: 'You will first enter the budget’s amount and who pays.',
+    fr: 'Vous indiquerez d’abord le montant du fonds et qui paie.',
+    en: 'You will first enter the fund’s amount and who pays.',
   },
   noBudget: {
-    fr: 'Vous ne gérez aucune enveloppe. Demandez à l’opérateur de vous en confier une.',
-    en: 'You do not manage a budget yet. Ask the operator to assign you one.',
+    fr: 'Vous ne gérez aucun fonds. Demandez à l’opérateur de vous en confier un.',
+    en: 'You do not manage a fund yet. Ask the operator to assign you one.',
   },
 } as const;
 

@@ -169,7 +169,7 @@ export async function fundingDecisions(ctx: Ctx, viewer: Viewer): Promise<Recent
 export function fundingChanges(viewer: Viewer): ChangeKind[] {
   if (!may(viewer, fundingPermissions, 'orders.answer')) return [];
   return [
-    { event: 'envelope.opened', path: fundingPath, label: { fr: 'Enveloppe ouverte', en: 'Budget opened' } },
+    { event: 'envelope.opened', path: fundingPath, label: { fr: 'Fonds créé', en: 'Fund created' } },
     {
       event: 'funding_call.published',
       path: callsPath,

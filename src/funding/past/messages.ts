@@ -211,12 +211,12 @@ export const rowFaults = {
     en: 'In the de minimis column, write yes or no.',
   },
   PERIOD_CLOSED: {
-    fr: 'Les comptes de l’enveloppe sont clos jusqu’au {day}.',
-    en: 'The budget’s accounts are closed up to {day}.',
+    fr: 'Les comptes du fonds sont clos jusqu’au {day}.',
+    en: 'The fund’s accounts are closed up to {day}.',
   },
   OVER_ENVELOPE: {
-    fr: '{amount} dépasse les {limit} disponibles dans l’enveloppe au {day}. L’opérateur peut ajouter une dotation à cette date.',
-    en: '{amount} is more than the {limit} available in the budget on {day}. The operator can add funds with that effective date.',
+    fr: '{amount} dépasse les {limit} disponibles dans le fonds au {day}. L’opérateur peut ajouter une dotation à cette date.',
+    en: '{amount} is more than the {limit} available in the fund on {day}. The operator can add funds with that effective date.',
   },
   OVER_CREDITS: {
     fr: 'Le versement de {amount} dépasse les {limit} de crédits de paiement disponibles au {day}. L’opérateur peut en ajouter à cette date.',

@@ -64,8 +64,8 @@ export const rowQuestions = {
   funder: (name: string): ImportQuestion => ({
     name: questionName('funder', plainWords(name)),
     label: {
-      fr: `Le fichier cite plusieurs financeurs. Les aides de « ${name || '—'} » relèvent-elles de cette enveloppe ?`,
-      en: `The file names several funders. Do the awards of “${name || '—'}” belong to this budget?`,
+      fr: `Le fichier cite plusieurs financeurs. Les aides de « ${name || '—'} » relèvent-elles de ce fonds ?`,
+      en: `The file names several funders. Do the awards of “${name || '—'}” belong to this fund?`,
     },
     options: optionsOf({ own: { fr: 'Oui, les importer', en: 'Yes, import them' }, skip: skipRows }),
     released: 'own',

@@ -24,16 +24,16 @@ export const accountWords = {
     en: 'Another beneficiary gave the same account: {text}.',
   },
   sharedElsewhere: {
-    fr: 'Un autre bénéficiaire a donné le même compte, pour une enveloppe que vous ne gérez pas. Interrogez l’opérateur.',
-    en: 'Another beneficiary gave the same account, for a budget that you do not manage. Ask the operator.',
+    fr: 'Un autre bénéficiaire a donné le même compte, pour un fonds que vous ne gérez pas. Interrogez l’opérateur.',
+    en: 'Another beneficiary gave the same account, for a fund that you do not manage. Ask the operator.',
   },
   differs: {
     fr: 'Ce bénéficiaire a donné un autre compte pour une autre aide : {text}.',
     en: 'This beneficiary gave a different account for another award: {text}.',
   },
   differsElsewhere: {
-    fr: 'Ce bénéficiaire a donné un autre compte pour une enveloppe que vous ne gérez pas.',
-    en: 'This beneficiary gave a different account for a budget that you do not manage.',
+    fr: 'Ce bénéficiaire a donné un autre compte pour un fonds que vous ne gérez pas.',
+    en: 'This beneficiary gave a different account for a fund that you do not manage.',
   },
   reason: { fr: 'Motif de la confirmation du compte', en: 'Reason for confirming the account' },
   reasonHint: {

@@ -38,7 +38,7 @@ onPeople('orders leave in one file, and the bank’s statement pays each of them
     [{}, /déjà enregistré/],
     [{ version: '02', id: 'COPIE' }, /déjà enregistré/],
     [{ opening: 1n }, /autre contenu/],
-    [{ iban: rehearsalIbans[3], day: stage.day(1) }, /aucune enveloppe.*à partir de cette date/],
+    [{ iban: rehearsalIbans[3], day: stage.day(1) }, /aucun fonds.*à partir de cette date/],
   ] as const)
     assert.match((await upload(operator, camt053({ ...statement, ...change }))).text, says);
   assert.deepEqual(await paid(), [900_050n, 900_050n]);

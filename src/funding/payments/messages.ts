@@ -8,8 +8,8 @@ export const paymentWords = {
   },
   payments: { fr: 'Les paiements', en: 'Payments' },
   lead: {
-    fr: 'Paiements de vos enveloppes au {day}, d’après le grand livre. Chaque ordre est préparé par une personne, approuvé par une autre, puis payé par la banque ou le comptable public.',
-    en: 'Payments from your budgets as of {day}, according to the ledger. Each payment order is prepared by one person, approved by another, then paid by the bank or the public accountant.',
+    fr: 'Paiements de vos fonds au {day}, d’après le grand livre. Chaque ordre est préparé par une personne, approuvé par une autre, puis payé par la banque ou le comptable public.',
+    en: 'Payments from your funds as of {day}, according to the ledger. Each payment order is prepared by one person, approved by another, then paid by the bank or the public accountant.',
   },
   real: { fr: 'Voir les comptes réels', en: 'See the real accounts' },
   rehearsal: { fr: 'Voir les comptes d’essai', en: 'See the rehearsal accounts' },
@@ -317,8 +317,8 @@ export const bankRefusals = {
     en: 'Statement {text}: the opening balance and the lines add up to {amount}, but the closing balance is {limit}.',
   },
   ACCOUNT_UNKNOWN: {
-    fr: 'Le compte bancaire {text} ne correspond à aucune enveloppe. Les comptes réels et les comptes d’essai sont traités séparément.',
-    en: 'Bank account {text} does not match any budget. Real and rehearsal accounts are handled separately.',
+    fr: 'Le compte bancaire {text} ne correspond à aucun fonds. Les comptes réels et les comptes d’essai sont traités séparément.',
+    en: 'Bank account {text} does not match any fund. Real and rehearsal accounts are handled separately.',
   },
   BOOKED_AHEAD: {
     fr: 'Ce relevé contient une ligne à une date future, le {day}. Déposez-le à partir de cette date.',

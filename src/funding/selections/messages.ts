@@ -19,8 +19,8 @@ export const actLeads = {
     en: 'The costs claimed are accepted in full. To reject some, or to return a report, untick its row and open its application.',
   },
   cloture: {
-    fr: 'Le rapport final de ces aides est accepté. Ce qui ne sera pas versé retourne à l’enveloppe.',
-    en: 'The final reports of these awards have been accepted. What will not be paid goes back to the budget.',
+    fr: 'Le rapport final de ces aides est accepté. Ce qui ne sera pas versé retourne au fonds.',
+    en: 'The final reports of these awards have been accepted. What will not be paid goes back to the fund.',
   },
   ordre: {
     fr: 'Les crédits de paiement sont réservés. Une autre personne doit approuver les ordres avant leur envoi.',
@@ -119,7 +119,7 @@ export const effectWords = {
 
 export const rowRefusals = {
   ...bankRefusals,
-  NOT_YOURS: { fr: 'Vous ne gérez pas cette enveloppe.', en: 'You do not manage this budget.' },
+  NOT_YOURS: { fr: 'Vous ne gérez pas ce fonds.', en: 'You do not manage this fund.' },
   NOTHING_TO_REOPEN: {
     fr: 'Ce n’est pas un investissement importé qui reste à rouvrir, ou un paiement ou une dette est en attente.',
     en: 'This is not an imported investment that is still to be reopened, or a payment or a debt is pending.',

@@ -8,8 +8,8 @@ export const completenessNames: Readonly<Record<Completeness, Said>> = {
 };
 
 export const completenessWords = {
-  completeness: { fr: 'Complétude', en: 'Completeness' },
-  check: { fr: 'Vérifier la complétude', en: 'Check completeness' },
+  completeness: { fr: 'Vérification du dossier', en: 'Application check' },
+  check: { fr: 'Vérifier si le dossier est complet', en: 'Check that the application is complete' },
   outcome: { fr: 'Résultat de la vérification', en: 'Result of the check' },
   outcomeHint: {
     fr: 'Si le dossier est incomplet, le candidat reçoit la liste des éléments manquants. S’il est complet, les demandes de pièces sont closes.',

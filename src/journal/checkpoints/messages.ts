@@ -1,8 +1,8 @@
 export const checkpointWords = {
   title: { fr: 'Points de contrôle', en: 'Checkpoints' },
   lead: {
-    fr: 'Un point de contrôle est l’empreinte de tout le journal à un instant donné, signée par ce site. Conservez-en un : il permettra de vérifier plus tard qu’aucune ligne antérieure n’a été modifiée. Un point de contrôle est imprimé sur les récépissés et les actes.',
-    en: 'A checkpoint is a checksum of the whole audit log at a given time, signed by this site. Save one to check later that no earlier entry has been changed. A checkpoint is printed on receipts and decisions.',
+    fr: 'Un point de contrôle est un code calculé sur tout le journal à un instant donné, et signé par ce site. Conservez-en un : il permettra de vérifier plus tard qu’aucune ligne antérieure n’a été modifiée. Un point de contrôle est imprimé sur les récépissés et les actes.',
+    en: 'A checkpoint is a check code of the whole audit log at a given time, signed by this site. Save one to check later that no earlier entry has been changed. A checkpoint is printed on receipts and decisions.',
   },
   current: { fr: 'Conserver le point de contrôle actuel', en: 'Save the current checkpoint' },
   download: { fr: 'Télécharger le point de contrôle', en: 'Download the checkpoint' },
@@ -24,8 +24,8 @@ export const checkpointWords = {
   submit: { fr: 'Vérifier', en: 'Check' },
   proves: { fr: 'Ce que la vérification prouve', en: 'What verification proves' },
   provesChain: {
-    fr: 'La vérification du journal montre que chaque ligne est bien liée à la précédente par son empreinte.',
-    en: 'Verifying the audit log shows that each entry is correctly linked to the previous one by its checksum.',
+    fr: 'La vérification du journal montre que chaque ligne est bien liée à la précédente par son code de contrôle.',
+    en: 'Verifying the audit log shows that each entry is correctly linked to the previous one by its check code.',
   },
   provesPast: {
     fr: 'Si le point de contrôle que vous avez conservé est valide, aucune ligne antérieure n’a été modifiée, insérée ou retirée depuis, même par une personne ayant accès à la base de données.',
@@ -41,8 +41,8 @@ export const checkpointWords = {
     en: 'It does not prove that the information is accurate or complete. Data entry errors are not detected.',
   },
   limitRecent: {
-    fr: 'Elle ne prouve pas que les lignes écrites après votre point de contrôle sont intactes. Une personne ayant accès en écriture à la base de données peut les modifier et recalculer les empreintes.',
-    en: 'It does not prove that entries added after your checkpoint are intact. Anyone with write access to the database can change them and recalculate the checksums.',
+    fr: 'Elle ne prouve pas que les lignes écrites après votre point de contrôle sont intactes. Une personne ayant accès en écriture à la base de données peut les modifier et recalculer les codes de contrôle.',
+    en: 'It does not prove that entries added after your checkpoint are intact. Anyone with write access to the database can change them and recalculate the check codes.',
   },
   limitDates: {
     fr: 'Elle ne prouve pas que les dates sont exactes : elles viennent de l’horloge du serveur. Un horodatage extérieur montre seulement qu’une ligne existait déjà à la date de cet horodatage.',
@@ -79,7 +79,7 @@ export const checkpointWords = {
   },
   when: { fr: 'Date', en: 'Date' },
   authority: { fr: 'Autorité', en: 'Authority' },
-  hash: { fr: 'Empreinte', en: 'Checksum' },
+  hash: { fr: 'Code de contrôle', en: 'Check code' },
   token: { fr: 'Jeton RFC 3161', en: 'RFC 3161 token' },
   row: { fr: (seq: string) => `Ligne ${seq}`, en: (seq: string) => `Entry ${seq}` },
 } as const;

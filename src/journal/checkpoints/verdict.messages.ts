@@ -45,7 +45,7 @@ const reasons: Readonly<Record<CheckpointReason, (verdict: CheckpointVerdict) =>
     en: `The audit log had ${seq} entries and now has ${rows}: the latest entries were removed, or an older backup was restored.`,
   }),
   JOURNAL_REWRITTEN: ({ seq }) => ({
-    fr: `La ligne ${seq} n’a plus l’empreinte qui a été signée : le journal a été réécrit à cette ligne ou avant, ou repris d’une ancienne sauvegarde.`,
+    fr: `La ligne ${seq} n’a plus le code de contrôle qui a été signé : le journal a été réécrit à cette ligne ou avant, ou repris d’une ancienne sauvegarde.`,
     en: `Row ${seq} no longer has the hash that was signed: the journal was rewritten at or before that row, or resumed from an older backup.`,
   }),
   CHAIN_BROKEN: ({ seq }) => ({

@@ -124,10 +124,10 @@ export const kinds: Phrases = {
   'papers.taken': ['a inscrit à l’ordre du jour les textes d’une équipe', 'put a team’s texts on the agenda'],
   'draft.taken_back': ['a retiré un accès à un brouillon', 'withdrew access to a draft'],
   'edition.read': ['a importé le répertoire Sirene', 'imported the Sirene register'],
-  'envelope.entrusted': ['a confié une enveloppe à un gestionnaire', 'assigned a budget to a manager'],
+  'envelope.entrusted': ['a confié un fonds à un gestionnaire', 'assigned a fund to a manager'],
   'envelope.payment_method_changed': [
-    'a changé le mode de paiement d’une enveloppe',
-    'changed a budget’s payment method',
+    'a changé le mode de paiement d’un fonds',
+    'changed a fund’s payment method',
   ],
   'exposures.closed': [
     'a terminé une vérification des données publiées',
@@ -182,7 +182,7 @@ export const kinds: Phrases = {
   ],
   'item.noted': ['a clos un point sans vote', 'closed an item without a vote'],
   'item.rapporteur_replaced': ['a remplacé un rapporteur', 'replaced a rapporteur'],
-  'item.waived': ['a dispensé un candidat d’un élément', 'waived a requirement for an applicant'],
+  'item.waived': ['a cessé d’exiger un point d’un candidat', 'stopped requiring an item of an applicant'],
   'juror.promised': ['a accepté les engagements d’un juré', 'accepted a juror’s undertakings'],
   'jury.assigned': ['a réparti des dossiers entre les jurés', 'assigned applications to jurors'],
   'jury.decided': ['a décidé d’après le classement d’un jury', 'decided from a jury’s ranking'],
@@ -301,7 +301,10 @@ export const kinds: Phrases = {
   'registrations.undone': ['a annulé une modification d’inscriptions', 'undid a change to registrations'],
   'award.reopened': ['a rouvert une aide', 'reopened an award'],
   'startups.listed': ['a mis à jour une liste de start-up', 'updated a list of startups'],
-  'report.waived': ['a dispensé un bénéficiaire de compte rendu', 'waived a beneficiary’s report'],
+  'report.waived': [
+    'a cessé d’exiger le rapport d’un bénéficiaire',
+    'stopped requiring a beneficiary’s report',
+  ],
   'secrecy.decided': [
     'a enregistré une décision sur le scrutin secret',
     'recorded a decision about a secret ballot',

@@ -29,6 +29,14 @@ const terms: readonly { readonly letters: string; readonly pattern: RegExp; read
     },
   },
   {
+    letters: 'SHA-256',
+    pattern: /SHA-256/,
+    meaning: {
+      fr: 'SHA-256\u00a0: un code de contrôle, ou empreinte, calculé à partir d’un document. Il change dès que le document est modifié.',
+      en: 'SHA-256: a check code, or checksum, calculated from a document. It changes as soon as the document does.',
+    },
+  },
+  {
     letters: ' totem',
     // The building, not the command.
     pattern: /\b(?:[Ll]e|[Uu]n|[Tt]he|son|leur|du|au|its|a|bâtiment) totem\b/,

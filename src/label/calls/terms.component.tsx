@@ -53,7 +53,7 @@ export function CallTerms({ visit, call }: Props) {
         <Fact term={w.validity}>
           <CallDuration visit={visit} call={call} />
         </Fact>
-        <Fact term={w.completeness}>
+        <Fact term={w.applicationCheck}>
           {completenessMonths === null ? (
             <Unknown text={callWords.unknown[lang]} />
           ) : (

@@ -11,6 +11,7 @@ import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { EmptyState } from '#kit/ui/empty-state.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
+import { Fingerprint } from '#kit/ui/fingerprint.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import { issuedDownload } from '#people/documents/actions.ts';
@@ -220,11 +221,8 @@ export async function showAdvice(visit: Visit): Promise<Response> {
             )}
             <AdviceRead visit={visit} text={given.content} />
             <AdviceDecided visit={visit} decision={given.content.decision} />
-            <p>
-              {w.given(formatInstant(given.at, lang))} {w.print}
-              {lang === 'fr' ? ' : ' : ': '}
-              <code class="hash">sha256:{given.sha256}</code>
-            </p>
+            <p>{w.given(formatInstant(given.at, lang))}</p>
+            <Fingerprint lang={lang} sha256={given.sha256} />
             <p>
               <a class="button" data-kind="secondary" href={visit.href(`${path}/avis.pdf`)}>
                 {w.pdf}

@@ -66,7 +66,7 @@ export const dossierWords = {
     fr: (rank: number, all: number) => `Question ${rank} sur ${all}`,
     en: (rank: number, all: number) => `Question ${rank} of ${all}`,
   },
-  waivedTask: { fr: 'Dispense accordée', en: 'Waived' },
+  waivedTask: { fr: 'Non exigé', en: 'Not required' },
   whyAsked: { fr: 'Pourquoi cette question est posée', en: 'Why we ask this' },
   answer: { fr: 'Votre réponse', en: 'Your answer' },
   ready: { fr: 'Cette réponse est prête', en: 'This answer is ready' },
@@ -167,7 +167,7 @@ export const dossierWords = {
   checkPieces: { fr: 'Pièces manquantes sans explication', en: 'Missing documents with no reason given' },
   checkInProgress: { fr: 'Réponses encore en cours', en: 'Answers still in progress' },
   checkBlanks: { fr: 'Éléments laissés vides avec une explication', en: 'Left blank, with a reason' },
-  checkWaived: { fr: 'Éléments faisant l’objet d’une dispense', en: 'Waived items' },
+  checkWaived: { fr: 'Points non exigés', en: 'Items not required' },
   goFile: { fr: 'Passer au dépôt', en: 'Continue to submit' },
   REASON_TOO_LONG: { fr: 'La raison dépasse 2 000 caractères.', en: 'The reason is over 2,000 characters.' },
   REASON_REQUIRED: {

@@ -39,7 +39,7 @@ export const instructionMails = {
     en: 'The programme office has closed one of its requests.',
   },
   waived: {
-    fr: 'La direction du programme vous dispense de fournir un élément du dossier.',
+    fr: 'La direction du programme n’exige plus l’un des éléments de votre dossier.',
     en: 'The programme office no longer requires one of the items in your application.',
   },
   proposed: {

@@ -58,10 +58,10 @@ export const labelWords = {
   },
   rehearsalBadge: { fr: 'Candidature d’essai (fictive)', en: 'Rehearsal (fictitious)' },
   historicalBadge: { fr: 'Candidature passée', en: 'Past application' },
-  waived: { fr: 'Dispense', en: 'Waiver' },
+  waived: { fr: 'Point non exigé', en: 'Item not required' },
   waivedBy: {
-    fr: (who: string, when: string) => `Accordée par ${who}, ${when}.`,
-    en: (who: string, when: string) => `Granted by ${who}, ${when}.`,
+    fr: (who: string, when: string) => `Décidé par ${who}, ${when}.`,
+    en: (who: string, when: string) => `Decided by ${who}, ${when}.`,
   },
   waivedOn: {
     fr: (act: string) => `Acte de référence : ${act}.`,
@@ -75,8 +75,8 @@ export const labelWords = {
     en: 'No version has been submitted here.',
   },
   depositsHint: {
-    fr: 'Seules la date et l’empreinte sont publiques. Elles permettent de vérifier qu’une version n’a pas été modifiée.',
-    en: 'Only the date and the checksum are public. They let you check that a version has not been changed.',
+    fr: 'Seuls la date et le code de contrôle sont publics. Ils permettent de vérifier qu’une version n’a pas été modifiée.',
+    en: 'Only the date and the check code are public. They let you check that a version has not been changed.',
   },
   deposit: { fr: (number: number) => `Version ${number}`, en: (number: number) => `Version ${number}` },
   council: { fr: 'Le soutien du conseil', en: 'Council support' },
@@ -113,6 +113,7 @@ export const labelWords = {
     en: (first: string, then: string) => `${first}, then ${then} if the label is confirmed`,
   },
   completeness: { fr: 'Vérification de complétude', en: 'Completeness check' },
+  applicationCheck: { fr: 'Vérification du dossier', en: 'Application check' },
   completenessMonths: {
     fr: (months: number) => `dans un délai de ${months} mois après le dépôt`,
     en: (months: number) => `within ${counted(months, 'en', 'month')} of submission`,
@@ -171,7 +172,7 @@ export const eventNames: Readonly<Record<CandidatureEvent, Said>> = {
   round_opened: { fr: 'Questions de la direction du programme', en: 'Questions from the programme office' },
   round_answered: { fr: 'Réponses de l’équipe', en: 'Answers from the team' },
   visit_reported: { fr: 'Visite sur place', en: 'Site visit' },
-  item_waived: { fr: 'Dispense accordée', en: 'Item waived' },
+  item_waived: { fr: 'Point non exigé', en: 'Item not required' },
   proposed: {
     fr: 'Projet proposé par la direction du programme',
     en: 'Project proposed by the programme office',

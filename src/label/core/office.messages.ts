@@ -35,9 +35,9 @@ export const instructionWords = {
   // The desk of one file.
   desk: { fr: 'Vue d’ensemble', en: 'Overview' },
   checks: { fr: 'Instruction', en: 'Checks and requests' },
-  completeness: { fr: 'Complétude', en: 'Completeness' },
+  completeness: { fr: 'Vérification du dossier', en: 'Application check' },
   requests: { fr: 'Demandes', en: 'Requests' },
-  waivers: { fr: 'Dispenses', en: 'Waivers' },
+  waivers: { fr: 'Points non exigés', en: 'Items not required' },
   visits: { fr: 'Visites', en: 'Visits' },
   proposal: { fr: 'Présentation au comité', en: 'Send to the committee' },
   decision: { fr: 'Décision', en: 'Decision' },
@@ -45,9 +45,9 @@ export const instructionWords = {
   label: { fr: 'Renouvellement du label', en: 'Label renewal' },
   publicPage: { fr: 'Page publique', en: 'Public page' },
   toDecide: { fr: 'Passer à la décision', en: 'Go to the decision' },
-  toCheck: { fr: 'Vérifier la complétude', en: 'Check that the application is complete' },
+  toCheck: { fr: 'Vérifier si le dossier est complet', en: 'Check that the application is complete' },
   toAsk: { fr: 'Adresser une demande', en: 'Send a request' },
-  toWaive: { fr: 'Accorder une dispense', en: 'Waive an item' },
+  toWaive: { fr: 'Ne pas exiger un point', en: 'Stop requiring an item' },
   toVisit: { fr: 'Préparer une visite', en: 'Plan a visit' },
   seeOpenRequests: { fr: 'Voir les demandes à clore', en: 'See the requests to close' },
   toPropose: { fr: 'Présenter au comité', en: 'Send to the committee' },
@@ -73,10 +73,10 @@ export const instructionWords = {
   },
   // Waivers.
   waiverLead: {
-    fr: 'Une dispense permet à l’équipe de ne pas remplir un point du dossier. Elle est publique et affichée à côté de ce point.',
-    en: 'A waiver lets the team skip an item in the application. Waivers are public, and are shown next to the item.',
+    fr: 'Vous pouvez permettre à l’équipe de ne pas remplir un point du dossier. Cette décision est publique et affichée à côté de ce point.',
+    en: 'You can let the team skip an item in the application. This decision is public, and is shown next to the item.',
   },
-  noWaiver: { fr: 'Aucune dispense.', en: 'No waivers.' },
+  noWaiver: { fr: 'Tous les points sont exigés.', en: 'Every item is required.' },
   item: { fr: 'Point du dossier', en: 'Application item' },
   chooseItem: { fr: 'Choisir un point', en: 'Choose an item' },
   why: { fr: 'Motif', en: 'Reason' },
@@ -86,7 +86,7 @@ export const instructionWords = {
     fr: 'Par exemple : courrier de la direction du programme du 12 juin 2026.',
     en: 'For example: programme office letter of 12 June 2026.',
   },
-  waive: { fr: 'Accorder la dispense', en: 'Waive this item' },
+  waive: { fr: 'Ne pas exiger ce point', en: 'Stop requiring this item' },
   // Before the jury.
   proposeLead: {
     fr: 'Le comité lira la dernière version déposée. L’équipe ne pourra pas en déposer d’autre avant l’avis du comité.',
@@ -108,7 +108,7 @@ export const instructionWords = {
   },
   answeredBasis: { fr: 'L’équipe a répondu.', en: 'The team has answered.' },
   waivedBasis: {
-    fr: (name: string) => `L’équipe est dispensée d’un point : « ${name} ».`,
+    fr: (name: string) => `L’équipe n’a pas à fournir ce point : « ${name} ».`,
     en: (name: string) => `The team does not need to provide this item: “${name}”.`,
   },
   proposedBasis: {
@@ -146,11 +146,11 @@ export const instructionRefusals = {
   },
   ITEM_REQUIRED: { fr: 'Choisissez un point du dossier.', en: 'Choose an item from the application.' },
   ITEM_UNKNOWN: { fr: 'Ce point ne figure pas dans l’appel.', en: 'This item is not in the call.' },
-  ALREADY_WAIVED: { fr: 'Ce point fait déjà l’objet d’une dispense.', en: 'This item is already waived.' },
+  ALREADY_WAIVED: { fr: 'Ce point n’est déjà plus exigé.', en: 'This item is already not required.' },
   WHY_REQUIRED: { fr: 'Saisissez le motif.', en: 'Enter the reason.' },
   BASIS_REQUIRED: {
-    fr: 'Saisissez l’acte sur lequel repose la dispense.',
-    en: 'Enter the document on which the waiver is based.',
+    fr: 'Saisissez l’acte sur lequel repose cette décision.',
+    en: 'Enter the document on which this decision is based.',
   },
   TOO_LONG: { fr: 'Ce texte est trop long.', en: 'This text is too long.' },
   DUE_INVALID: {

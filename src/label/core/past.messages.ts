@@ -64,7 +64,7 @@ export const pastWords = {
   details: { fr: 'Autres informations', en: 'More details' },
   outsideCall: { fr: 'Label accordé hors appel', en: 'Label granted without a call' },
   thematic: { fr: 'Label thématique', en: 'Thematic label' },
-  item: { fr: 'Point concerné, pour une dispense', en: 'Item waived (waivers only)' },
+  item: { fr: 'Point non exigé, le cas échéant', en: 'Item not required, if any' },
   source: { fr: 'Source', en: 'Source' },
   sourceName: { fr: 'Nom de la source', en: 'Name of the source' },
   url: { fr: 'Adresse web', en: 'Web address' },
@@ -119,7 +119,7 @@ export const pastRefusals: Readonly<Record<PastFault, Said>> = {
     fr: 'Ce titre n’est pas disponible : ajoutez-y l’année.',
     en: 'This title is not available: add the year.',
   },
-  WAIVED_TWICE: { fr: 'Ce point a déjà une dispense.', en: 'This item already has a waiver.' },
+  WAIVED_TWICE: { fr: 'Ce point n’est déjà plus exigé.', en: 'This item is already not required.' },
   AMOUNT_NOT_FOR_KIND: {
     fr: 'Seul un apport en argent ou en nature a un montant.',
     en: 'Only a cash or in-kind contribution can have an amount.',

@@ -10,10 +10,10 @@ export const recordWords = {
   },
   finding: { fr: 'Constat du bilan', en: 'Audit finding' },
   meeting: { fr: (day: string) => `Réunion du ${day}`, en: (day: string) => `Meeting of ${day}` },
-  waiver: { fr: (item: string) => `Dispense : ${item}`, en: (item: string) => `Waiver: ${item}` },
+  waiver: { fr: (item: string) => `Non exigé : ${item}`, en: (item: string) => `Not required: ${item}` },
   waiverLead: {
-    fr: 'Si vous retirez la dispense, ce point redevient obligatoire. Envoyez alors une demande à l’équipe.',
-    en: 'If you withdraw the waiver, this item becomes required again. You should then send the team a request for it.',
+    fr: 'Si vous retirez cette décision, ce point redevient obligatoire. Envoyez alors une demande à l’équipe.',
+    en: 'If you withdraw this decision, this item becomes required again. You should then send the team a request for it.',
   },
 } as const;
 
@@ -27,7 +27,7 @@ export const recordRefusals = {
     en: 'This finding was sent to the territory, or the audit has ended. If the audit is still open, add a new finding.',
   },
   REVIEW_OVER: {
-    fr: 'Une dispense ne peut être modifiée que pendant l’instruction.',
-    en: 'A waiver can only be changed while the application is under review.',
+    fr: 'La décision de ne pas exiger un point ne peut être modifiée que pendant l’instruction.',
+    en: 'The decision not to require an item can only be changed while the application is under review.',
   },
 } as const;

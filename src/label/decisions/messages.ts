@@ -93,20 +93,20 @@ export const decisionWords = {
   adviceNone: { fr: 'L’avis n’est pas enregistré ici', en: 'The opinion is not recorded here' },
   adviceReasons: { fr: 'Motifs par critère', en: 'Reasons for each criterion' },
   adviceWhole: { fr: 'Lire l’avis en entier', en: 'Read the full opinion' },
-  openPoints: { fr: 'Éléments laissés vides ou faisant l’objet d’une dispense', en: 'Blank or waived items' },
+  openPoints: { fr: 'Points laissés vides ou non exigés', en: 'Items left blank or not required' },
   openPointsCount: {
     fr: (count: number) => counted(count, 'fr', 'point'),
     en: (count: number) => counted(count, 'en', 'item'),
   },
-  openPointsShort: { fr: 'Vides ou dispensés', en: 'Blank or waived' },
+  openPointsShort: { fr: 'Vides ou non exigés', en: 'Blank or not required' },
   openPointsNone: { fr: 'Aucun', en: 'None' },
   blankPoint: {
     fr: (name: string, reason: string) => `${name} : laissé vide (${reason})`,
     en: (name: string, reason: string) => `${name}: left blank (${reason})`,
   },
   waivedPoint: {
-    fr: (name: string) => `${name} : dispense accordée`,
-    en: (name: string) => `${name}: waived`,
+    fr: (name: string) => `${name} : non exigé`,
+    en: (name: string) => `${name}: not required`,
   },
   draft: { fr: 'Projet de décision', en: 'Draft decision' },
   draftNone: {

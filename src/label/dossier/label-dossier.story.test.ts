@@ -9,14 +9,7 @@ story('the team reads its task list: every state, progress, team, what is missin
   const editor = await enter('mandate/territory-editor');
   const { text, status } = await editor.get(`${file}/dossier`);
   assert.equal(status, 200);
-  for (const word of [
-    'À faire',
-    'En cours',
-    'Fait',
-    'Laissé vide',
-    'Dispense accordée',
-    'Candidature d’essai',
-  ]) {
+  for (const word of ['À faire', 'En cours', 'Fait', 'Laissé vide', 'Non exigé', 'Candidature d’essai']) {
     assert.ok(text.includes(word), word);
   }
   assert.match(text, /Raison : Statistique locale introuvable/);

@@ -25,7 +25,7 @@ story(
     await fileRehearsal(world);
     const office = await acceptRehearsal(world);
     const page = await office.get(`${rehearsalDesk}/dispenses`);
-    const empty = await office.submit(page, 'Accorder la dispense');
+    const empty = await office.submit(page, 'Ne pas exiger ce point');
     for (const sentence of [/Choisissez un point/, /Saisissez le motif/, /Saisissez l’acte/])
       assert.match(empty.text, sentence);
     const filled = {
@@ -33,14 +33,14 @@ story(
       Motif: 'Le lieu est en travaux',
       'Acte de référence': 'Courrier du 2 juin',
     };
-    const done = await office.submit(page, 'Accorder la dispense', filled);
+    const done = await office.submit(page, 'Ne pas exiger ce point', filled);
     assert.match(
       done.text,
       /Le lieu est en travaux Accordée par Mission French Tech, 23 novembre 2026\. Acte de référence : Courrier/,
     );
-    const { action, fields } = page.form('Accorder la dispense');
+    const { action, fields } = page.form('Ne pas exiger ce point');
     const twice = { ...fields, item: 'totem', reason: 'encore', basis: 'encore', once: 'a-second-waiver' };
-    assert.match((await office.post(action, twice)).text, /Ce point fait déjà l’objet d’une dispense/);
+    assert.match((await office.post(action, twice)).text, /Ce point n’est déjà plus exigé/);
     assert.match((await world.visitor().get(rehearsalFile)).text, /Le lieu est en travaux/);
     assert.match((await office.get(`${rehearsalFile}/depots/1`)).text, /Version 1/);
   },

@@ -28,7 +28,7 @@ export const requestWords = {
   whole: { fr: 'Le dossier entier', en: 'The whole application' },
   clockReset: {
     fr: 'Le délai de vérification est suspendu. Il recommencera à courir à la date de votre réponse.',
-    en: 'The time limit for the completeness check is on hold. It restarts when you reply.',
+    en: 'The time limit for the application check is on hold. It restarts when you reply.',
   },
   goThere: { fr: 'Ouvrir ce point du dossier', en: 'Go to this item in the application' },
   // The office.
@@ -39,7 +39,7 @@ export const requestWords = {
   item: { fr: 'À propos de', en: 'About' },
   askQuestion: { fr: 'Question, sans correction à apporter', en: 'Question, no correction needed' },
   message: { fr: 'Message à l’équipe', en: 'Message to the team' },
-  clock: { fr: 'Délai de vérification de la complétude', en: 'Time limit for the completeness check' },
+  clock: { fr: 'Délai de vérification du dossier', en: 'Time limit for the application check' },
   continue: { fr: 'Le délai continue de courir', en: 'The time limit keeps running' },
   reset: {
     fr: 'Le délai recommence à courir dès la réponse de l’équipe',

@@ -2,7 +2,7 @@ import { counted } from '#kit/base/grammar.ts';
 
 export const stageWords = {
   filing: { fr: 'Dépôt', en: 'Submission' },
-  completeness: { fr: 'Complétude', en: 'Completeness' },
+  completeness: { fr: 'Vérification du dossier', en: 'Application check' },
   review: { fr: 'Instruction', en: 'Review' },
   committee: { fr: 'Experts et comité', en: 'Experts and committee' },
   decision: { fr: 'Décision', en: 'Decision' },

@@ -120,8 +120,8 @@ export const externalWords = {
   filedOn: { fr: 'Date du dépôt', en: 'Submission date' },
   reference: { fr: 'Référence donnée par l’organisateur', en: 'Organiser’s reference' },
   correctsCover: {
-    fr: 'Une autre date ou une autre référence corrige la couverture de la version déposée. Son contenu et son empreinte ne changent pas.',
-    en: 'Another date or reference corrects the cover of the submitted version. Its content and its checksum do not change.',
+    fr: 'Une autre date ou une autre référence corrige la couverture de la version déposée. Son contenu et son code de contrôle ne changent pas.',
+    en: 'Another date or reference corrects the cover of the submitted version. Its content and its check code do not change.',
   },
   freezeAgain: {
     fr: 'Remplacer la version déposée par une copie du brouillon actuel',

@@ -57,7 +57,7 @@ export const filingWords = {
   filedAt: { fr: 'Déposée le', en: 'Submitted on' },
   filedBy: { fr: 'Déposée par', en: 'Submitted by' },
   formerMember: { fr: 'un membre de l’équipe', en: 'a team member' },
-  hash: { fr: 'Empreinte SHA-256', en: 'SHA-256 checksum' },
+  hash: { fr: 'Code de contrôle (SHA-256)', en: 'Check code (SHA-256)' },
   hashHelp: {
     fr: 'Ce code identifie cette version : il changerait si un seul caractère du dossier changeait. Vous n’avez rien à en faire.',
     en: 'This code identifies this version. It would change if a single character of the application changed. You do not need to do anything with it.',

@@ -19,8 +19,8 @@ export const letterWords = {
   },
   nonePublic: { fr: 'Aucune lettre de soutien n’est jointe.', en: 'No letter of support is attached.' },
   publicLead: {
-    fr: 'Les organisations qui soutiennent la candidature. L’empreinte permet de vérifier qu’une lettre n’a pas été modifiée. Le texte est publié avec l’accord du signataire.',
-    en: 'The organisations that support the application. The checksum shows that a letter has not been changed. The text is published if the signatory agreed.',
+    fr: 'Les organisations qui soutiennent la candidature. Le code de contrôle permet de vérifier qu’une lettre n’a pas été modifiée. Le texte est publié avec l’accord du signataire.',
+    en: 'The organisations that support the application. The check code shows that a letter has not been changed. The text is published if the signatory agreed.',
   },
   notYetPublic: {
     fr: 'La candidature est en préparation : ses lettres seront publiques quand le dossier sera déposé.',

@@ -75,7 +75,10 @@ export const workspaceWords = {
   read_summary: { fr: 'Répondre à la synthèse', en: 'Reply to the summary' },
   open_draft: { fr: 'Ouvrir le dossier complet', en: 'Start the full application' },
   finish_draft: { fr: 'Compléter le dossier de candidature', en: 'Fill in the application' },
-  check_completeness: { fr: 'Vérifier la complétude', en: 'Check that the application is complete' },
+  check_completeness: {
+    fr: 'Vérifier si le dossier est complet',
+    en: 'Check that the application is complete',
+  },
   complete_file: {
     fr: 'Compléter le dossier et le déposer à nouveau',
     en: 'Add the missing items and resubmit the application',

@@ -138,7 +138,7 @@ export const visitWords = {
     fr: (day: string) => `Définitif depuis le ${day}.`,
     en: (day: string) => `Final since ${day}.`,
   },
-  hash: { fr: 'Empreinte du compte rendu', en: 'Checksum of this report' },
+  hash: { fr: 'Code de contrôle du compte rendu', en: 'Check code of this report' },
   // The team's side.
   yours: { fr: 'Visites de la direction du programme', en: 'Programme office visits' },
   reply: { fr: 'Votre réponse', en: 'Your reply' },

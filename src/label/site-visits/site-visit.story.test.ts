@@ -67,7 +67,7 @@ story(
     const closed = await onTheDay.submit(closing, 'Rendre le compte rendu définitif', {
       'Conclusion de la direction du programme': 'Treize, en effet.',
     });
-    assert.match(closed.text, /Treize, en effet.*Empreinte du compte rendu : sha256:[0-9a-f]{64}/);
+    assert.match(closed.text, /Treize, en effet.*Code de contrôle du compte rendu : sha256:[0-9a-f]{64}/);
     assert.ok(!closed.text.includes('Ada Exemple'), 'names are erased once the visit is over');
 
     const open = (await world.visitor().get(rehearsalFile)).text;

@@ -25,7 +25,7 @@ export const awardWords = {
   candidates: { fr: 'Territoires possibles', en: 'Possible territories' },
   typed: { fr: 'Lieu déclaré', en: 'Place given' },
   day: { fr: 'Attribuée le', en: 'Awarded on' },
-  envelope: { fr: 'Enveloppe', en: 'Budget' },
+  envelope: { fr: 'Fonds', en: 'Fund' },
   committed: { fr: 'Engagé', en: 'Committed' },
   net: { fr: 'Payé net', en: 'Net paid' },
   elsewhere: { fr: 'Ailleurs', en: 'Elsewhere' },

@@ -59,7 +59,7 @@ export const acceleratorWords = {
   },
   summary: {
     fr: (all: number, known: number, raised: string, selected: number) =>
-      `Entreprises accompagnées : ${all}. Fonds levés : ${raised} (montants connus pour ${known} sur ${all}). Retenues dans une promotion publiée : ${selected}.`,
+      `Entreprises accompagnées : ${all}. Fonds levés : ${raised} (montants connus pour ${known} sur ${all}). Retenues dans un palmarès publié : ${selected}.`,
     en: (all: number, known: number, raised: string, selected: number) =>
       `Companies supported: ${all}. Funds raised: ${raised}; the amount is known for ${known} of ${all}. Selected for a published cohort: ${selected}.`,
   },

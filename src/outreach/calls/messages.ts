@@ -54,7 +54,7 @@ export const callWords = {
     en: (name: string) => `A seat in the mission “${name}”`,
   },
   mission: { fr: 'Une place dans une mission à l’étranger', en: 'A seat in a mission abroad' },
-  cohort: { fr: 'Une place dans une promotion de champions', en: 'A place in a cohort of champions' },
+  cohort: { fr: 'Une place dans un palmarès de champions', en: 'A place in a cohort of champions' },
   list: { fr: 'Leur nom dans la liste des lauréats', en: 'Their name on the list of winners' },
   places: { fr: 'Nombre de places', en: 'Number of places' },
   opensOn: { fr: 'Premier jour des candidatures', en: 'First day for applications' },

@@ -15,7 +15,7 @@ export const words = {
     en: 'The programme’s activities abroad, their cost and their results.',
   },
   ownMissions: { fr: 'Missions à l’étranger', en: 'Missions abroad' },
-  cohorts: { fr: 'Promotions', en: 'Cohorts' },
+  cohorts: { fr: 'Palmarès', en: 'Cohorts' },
   raised: { fr: 'Fonds levés', en: 'Funds raised' },
   unknown: { fr: 'non connu', en: 'not known' },
   rehearsal: { fr: 'répétition', en: 'rehearsal' },
@@ -34,8 +34,8 @@ export const words = {
     en: (name: string) => `The territory’s budget: ${name}`,
   },
   nothingToTie: {
-    fr: 'Aucun financement n’est disponible dans vos enveloppes d’attractivité pour l’instant.',
-    en: 'No funding is available from your international promotion budgets yet.',
+    fr: 'Aucun financement n’est disponible dans vos fonds d’attractivité pour l’instant.',
+    en: 'No funding is available from your international promotion funds yet.',
   },
   noEuros: {
     fr: 'Montant payé non connu : aucun financement du grand livre n’est rattaché à cette action.',

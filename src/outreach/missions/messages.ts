@@ -76,10 +76,10 @@ export const missionWords = {
     en: 'For a mission that was cancelled or created by mistake. Its page and press kit will go offline; if it had members or a call, its address will give the reason. The award that funds it does not change.',
   },
   join: { fr: 'Ajouter à la délégation', en: 'Add to the delegation' },
-  pick: { fr: 'Choisir dans une promotion', en: 'Pick from a cohort' },
+  pick: { fr: 'Choisir dans un palmarès', en: 'Pick from a cohort' },
   companies: { fr: 'Entreprises', en: 'Companies' },
   allGo: {
-    fr: 'Cette promotion n’a aucune entreprise à ajouter à la délégation.',
+    fr: 'Ce palmarès n’a aucune entreprise à ajouter à la délégation.',
     en: 'This cohort has no companies to add to the delegation.',
   },
   leave: { fr: 'Retirer de la délégation', en: 'Remove from the delegation' },
@@ -191,7 +191,7 @@ export const pressWords = {
   },
   champions: { fr: 'Champions', en: 'Champions' },
   championsChosen: {
-    fr: 'Des champions de la dernière promotion, par ordre alphabétique, puis les organisations qui ont le plus de liens dans l’annuaire.',
+    fr: 'Des champions du dernier palmarès, par ordre alphabétique, puis les organisations qui ont le plus de liens dans l’annuaire.',
     en: 'Champions of the latest cohort in alphabetical order, then the organisations with the most connections in the directory.',
   },
   usualIntro: {
@@ -201,13 +201,13 @@ export const pressWords = {
   },
   logo: { fr: 'Télécharger le logo', en: 'Download the logo' },
   sources: { fr: 'Détails, définitions et sources', en: 'Details, definitions and sources' },
-  presentCohort: { fr: 'Inclure une promotion', en: 'Include a cohort' },
+  presentCohort: { fr: 'Inclure un palmarès', en: 'Include a cohort' },
   pickCompanies: { fr: 'Choisir les entreprises', en: 'Choose the companies' },
   atMost: { fr: (count: number) => `${count} au plus.`, en: (count: number) => `At most ${count}.` },
   present: { fr: 'Inclure ces entreprises', en: 'Include these companies' },
   ofCohort: {
     fr: (shown: number, all: number, owner: string, day: string) =>
-      `Entreprises présentées : ${shown} sur les ${all} de cette promotion, établie par ${owner} au ${day}. L’ordre est alphabétique.`,
+      `Entreprises présentées : ${shown} sur les ${all} de ce palmarès, établi par ${owner} au ${day}. L’ordre est alphabétique.`,
     en: (shown: number, all: number, owner: string, day: string) =>
       `Showing ${shown} of the ${all} companies in this cohort, in alphabetical order. The cohort was selected by ${owner} as of ${day}.`,
   },

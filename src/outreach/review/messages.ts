@@ -3,7 +3,7 @@ import { counted } from '#kit/base/grammar.ts';
 export const reviewWords = {
   placePrize: { fr: 'Une place ou un prix', en: 'A place or a prize' },
   placeAbout: {
-    fr: 'Une place dans une mission à l’étranger ou dans une promotion, ou leur nom dans un palmarès.',
+    fr: 'Une place dans une mission à l’étranger ou dans un palmarès, ou leur nom dans une liste de lauréats.',
     en: 'A seat in a mission abroad, a place in a cohort, or their name on a list of winners.',
   },
   createFor: {

@@ -32,7 +32,7 @@ export const winnerWords = {
       `No SIRET: ${names}. To join the delegation, a winner must be added to the directory, or give its SIRET in a correction that you ask for.`,
   },
   joinsCohort: {
-    fr: 'Ceux qui sont dans l’annuaire forment une promotion, publiée sous le titre de l’appel avec leurs chiffres publics et une attestation chacun.',
+    fr: 'Ceux qui sont dans l’annuaire forment un palmarès, publié sous le titre de l’appel avec leurs chiffres publics et une attestation chacun.',
     en: 'Those in the directory form a cohort, published under the call’s title with their public figures and a credential each.',
   },
   addAs: {
@@ -48,7 +48,7 @@ export const winnerWords = {
     en: 'These winners resemble an organisation in the directory. Open their application to say whether it is the same one:',
   },
   teamOnly: {
-    fr: 'Ces lauréats sont visibles seulement par l’équipe du territoire. Pour qu’ils figurent dans la liste publique, la promotion ou la délégation, rendez leur fiche publique avant de publier les lauréats :',
+    fr: 'Ces lauréats sont visibles seulement par l’équipe du territoire. Pour qu’ils figurent dans la liste publique, le palmarès ou la délégation, rendez leur fiche publique avant de publier les lauréats :',
     en: 'Only the territory’s team can see these winners. For them to appear in the public list, the cohort or the delegation, make their profile public before you publish the winners:',
   },
   incomplete: {
@@ -70,7 +70,7 @@ export const winnerWords = {
   },
   unpublish: { fr: 'Retirer la publication des lauréats', en: 'Unpublish the winners' },
   unpublishLead: {
-    fr: 'Les lauréats quittent la page de l’appel, la délégation ou la promotion. Les décisions ne changent pas.',
+    fr: 'Les lauréats quittent la page de l’appel, la délégation ou le palmarès. Les décisions ne changent pas.',
     en: 'The winners leave the call’s page, the delegation or the cohort. The decisions do not change.',
   },
   cancel: { fr: 'Annuler l’appel', en: 'Cancel the call' },

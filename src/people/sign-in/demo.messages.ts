@@ -71,8 +71,8 @@ export const suggestions: Readonly<Record<Role, Said>> = {
     en: 'An application for funding has just arrived: propose its terms.',
   },
   operator: {
-    fr: 'Approuvez le paiement préparé par le gestionnaire, et voyez ce qui reste dans l’enveloppe.',
-    en: 'Approve the payment that the manager prepared, and see what is left in the budget.',
+    fr: 'Approuvez le paiement préparé par le gestionnaire, et voyez ce qui reste dans le fonds.',
+    en: 'Approve the payment that the manager prepared, and see what is left in the fund.',
   },
   auditor: {
     fr: 'Remontez d’un paiement à sa décision et à ses justificatifs.',

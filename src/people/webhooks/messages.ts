@@ -139,7 +139,7 @@ export const resourceNames: Readonly<Record<Resource, Said>> = {
   membership: { fr: 'Adhésions', en: 'Memberships' },
   event: { fr: 'Événements', en: 'Events' },
   registration: { fr: 'Inscriptions aux événements', en: 'Event registrations' },
-  cohort: { fr: 'Promotions de champions', en: 'Cohorts of champions' },
+  cohort: { fr: 'Palmarès de champions', en: 'Cohorts of champions' },
   note: { fr: 'Notes et relances', en: 'Notes and follow-ups' },
   need: { fr: 'Besoins', en: 'Needs' },
   introduction: { fr: 'Mises en relation', en: 'Introductions' },

@@ -18,7 +18,7 @@ export const championWords = {
   },
   picture: { fr: 'Votre image, à partager sur les réseaux :', en: 'Your picture, to share on social media:' },
   download: { fr: 'Télécharger l’image', en: 'Download the picture' },
-  seeCohort: { fr: 'Voir toute la promotion', en: 'See the whole cohort' },
+  seeCohort: { fr: 'Voir tout le palmarès', en: 'See the whole cohort' },
   proof: { fr: 'Attestation valide : voir la preuve', en: 'Valid credential: see the proof' },
   announcement: { fr: 'Images et badges', en: 'Pictures and badges' },
   announcementLead: {

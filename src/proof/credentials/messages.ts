@@ -5,7 +5,7 @@ export const words = {
   },
   title: { fr: 'Vérifier une attestation', en: 'Check a credential' },
   lead: {
-    fr: 'Un label ou une place dans une promotion donne droit à une attestation signée. Collez-la ou envoyez son fichier : rien n’est conservé.',
+    fr: 'Un label ou une place dans un palmarès donne droit à une attestation signée. Collez-la ou envoyez son fichier : rien n’est conservé.',
     en: 'Each label or place in a cohort comes with a signed credential. Paste the credential or upload its file. Nothing is stored.',
   },
   text: {
@@ -64,10 +64,10 @@ export const words = {
     fr: (name: string) => `${name} : vérifier l’attestation`,
     en: (name: string) => `${name}: check the credential`,
   },
-  cohortTitle: { fr: 'Attestations de la promotion', en: 'Credentials for this cohort' },
+  cohortTitle: { fr: 'Attestations du palmarès', en: 'Credentials for this cohort' },
   company: { fr: 'Entreprise', en: 'Company' },
-  track: { fr: 'Voie', en: 'Track' },
-  noMember: { fr: 'Cette promotion n’a aucun membre.', en: 'This cohort has no members.' },
+  track: { fr: 'Catégorie', en: 'Category' },
+  noMember: { fr: 'Ce palmarès n’a aucun membre.', en: 'This cohort has no members.' },
 } as const;
 
 export const faults = {

@@ -74,7 +74,7 @@ const reasons: Readonly<Record<Reason, Said>> = {
     en: 'Unknown JSON-LD context: {detail}. Totem does not download external contexts.',
   },
   UNKNOWN_TYPE: {
-    fr: 'Totem ne vérifie que les attestations de label et de promotion.',
+    fr: 'Totem ne vérifie que les attestations de label et de palmarès.',
     en: 'Totem checks only label and cohort credentials.',
   },
   NOT_CHECKED: {
@@ -156,18 +156,18 @@ const reasons: Readonly<Record<Reason, Said>> = {
     en: 'The status list {detail} is unreadable, too large, or lacks this entry.',
   },
   LINKED: {
-    fr: 'L’empreinte de chaque attestation correspond à celle indiquée dans la suivante.',
-    en: 'Each credential matches the checksum recorded in the next one.',
+    fr: 'Le code de contrôle de chaque attestation correspond à celui indiqué dans la suivante.',
+    en: 'Each credential matches the check code recorded in the next one.',
   },
   LINK_MISSING: { fr: 'L’attestation {detail} manque.', en: 'The credential {detail} is missing.' },
   LINK_ALTERED: { fr: 'L’attestation {detail} a été modifiée.', en: 'The credential {detail} was altered.' },
   SAME_DOCUMENT: {
-    fr: 'L’empreinte du fichier correspond à celle indiquée dans l’attestation.',
-    en: 'The file matches the checksum in the credential.',
+    fr: 'Le code de contrôle du fichier correspond à celui indiqué dans l’attestation.',
+    en: 'The file matches the check code in the credential.',
   },
   OTHER_DOCUMENT: {
-    fr: 'L’empreinte du fichier ne correspond pas à celle indiquée dans l’attestation.',
-    en: 'The file does not match the checksum in the credential.',
+    fr: 'Le code de contrôle du fichier ne correspond pas à celui indiqué dans l’attestation.',
+    en: 'The file does not match the check code in the credential.',
   },
   NO_HASH: {
     fr: 'L’attestation ne mentionne aucun document de ce type.',
@@ -194,7 +194,7 @@ export function claimText({ credentialSubject: subject }: Credential, lang: Lang
   if ('cohort' in subject) {
     const [cohort, day] = [textIn(subject.cohort, lang), formatPartialDate(subject.assessedOn, lang)];
     return lang === 'fr'
-      ? `${name} fait partie de la promotion « ${cohort} », établie par ${subject.selectedBy} au ${day}.`
+      ? `${name} fait partie du palmarès « ${cohort} », établi par ${subject.selectedBy} au ${day}.`
       : `${name} is in the cohort “${cohort}”, selected by ${subject.selectedBy} as of ${day}.`;
   }
   const [phase, call] = [phaseNames[subject.phase][lang], textIn(subject.call, lang)];

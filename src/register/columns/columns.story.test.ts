@@ -138,7 +138,7 @@ onPeople('a private column selects champions and appears in nothing public', asy
   });
   assert.match(
     (await companiesTab(lead, rules)).text,
-    /Alpha Retenue.*Beta Indécise Donnée manquante.:.Zqxadherent.:.Oui.*Gamma Non retenue.*Commune.:.Sète/,
+    /Alpha Retenue.*Beta En suspens Donnée manquante.:.Zqxadherent.:.Oui.*Gamma Non retenue.*Commune.:.Sète/,
   );
   const again = await save(lead, `${rules.path}/voies/track-2`, { 'criterion-1-blankFails': 'yes' });
   assert.match((await companiesTab(lead, again)).text, /Beta Non retenue/);

@@ -117,12 +117,12 @@ export const columnWords = {
     en: 'No champion selection or saved view uses it.',
   },
   usesBreak: {
-    fr: 'Ces sélections traiteront la valeur comme inconnue. Les vues de l’équipe seront vides jusqu’à ce que leur filtre soit corrigé, et les vues publiques perdront ce filtre. Les promotions déjà publiées ne changent pas.',
+    fr: 'Ces sélections traiteront la valeur comme inconnue. Les vues de l’équipe seront vides jusqu’à ce que leur filtre soit corrigé, et les vues publiques perdront ce filtre. Les palmarès déjà publiés ne changent pas.',
     en: 'These selections will treat the value as unknown. Team views will be empty until their filter is changed, and public views will lose that filter. Published cohorts are not affected.',
   },
   makePublic: { fr: 'Rendre publique', en: 'Make public' },
   makePublicLead: {
-    fr: 'Son nom et ses valeurs seront visibles de tous : pages des organisations, filtres de l’annuaire, fichiers, API et règles des promotions publiées. Vérifiez qu’elle ne contient pas de données personnelles.',
+    fr: 'Son nom et ses valeurs seront visibles de tous : pages des organisations, filtres de l’annuaire, fichiers, API et règles des palmarès publiés. Vérifiez qu’elle ne contient pas de données personnelles.',
     en: 'Its name and values will be visible to everyone on organisations’ pages and in directory filters, files, the API and the rules of published cohorts. Check that it contains no personal data.',
   },
   makePrivate: { fr: 'Rendre privée', en: 'Make private' },

@@ -104,7 +104,7 @@ export const purchaseWords = {
     en: 'These organisations have different SIRENs. If one bought the other, record the purchase instead of merging them.',
   },
   hint: {
-    fr: 'Après un rachat, les deux organisations restent, et l’entreprise rachetée devient « Filiale de » l’acheteur. Chacune garde son SIREN, ses places dans les promotions, ses attestations et ses aides.',
+    fr: 'Après un rachat, les deux organisations restent, et l’entreprise rachetée devient « Filiale de » l’acheteur. Chacune garde son SIREN, ses places dans les palmarès, ses attestations et ses aides.',
     en: 'After a purchase, both records remain, and the company that was bought becomes a “Subsidiary of” the buyer. Each keeps its SIREN, its places in cohorts, its credentials and its awards.',
   },
   since: { fr: 'Date du rachat', en: 'Date of the purchase' },
@@ -117,7 +117,7 @@ export const purchaseWords = {
     en: 'This is the same company, despite the two SIRENs',
   },
   sameCompanyHint: {
-    fr: 'Par exemple, un des SIREN est erroné. L’organisation gardée reprend alors les places dans les promotions et les aides de l’autre.',
+    fr: 'Par exemple, un des SIREN est erroné. L’organisation gardée reprend alors les places dans les palmarès et les aides de l’autre.',
     en: 'For example, one of the SIRENs is wrong. The organisation you keep then takes over the other’s places in cohorts and its awards.',
   },
   question: {
@@ -134,7 +134,7 @@ export const purchaseWords = {
   },
   notFollowed: {
     fr: (name: string) =>
-      `Les SIREN diffèrent : les places dans les promotions, les attestations et les aides ${de(name)} restent à son nom.`,
+      `Les SIREN diffèrent : les places dans les palmarès, les attestations et les aides ${de(name)} restent à son nom.`,
     en: (name: string) =>
       `The SIRENs differ, so the places in cohorts, the credentials and the awards of ${name} remain in its name.`,
   },

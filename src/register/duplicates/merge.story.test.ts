@@ -44,7 +44,10 @@ story(
     assert.match(doubles.text, /variante du même nom.*même site : minalogic\.com même commune : Grenoble/);
 
     const compared = await lead.get(`/acteurs/doublons/${pair.join('/')}`);
-    assert.match(compared.text, /Nom diffère Minalogic sourcé .* Minalogic Partenaires sourcé/);
+    assert.match(
+      compared.text,
+      /Nom diffère Minalogic source directe .* Minalogic Partenaires source directe/,
+    );
     assert.match(compared.text, /Autres noms .* Minalogic Partenaires en gardant Minalogic/);
     const page = await lead.submit(compared, 'Fusionner en gardant « Minalogic »');
     assert.equal(page.path, '/acteurs/minalogic?de=minalogic-partenaires');
@@ -65,7 +68,7 @@ story(
     assert.equal(json.headers.get('location'), '/acteurs/minalogic.json');
     const values = await world.visitor().get('/acteurs/minalogic-partenaires/valeurs');
     assert.equal(values.path, '/acteurs/minalogic/valeurs?de=minalogic-partenaires');
-    assert.match(values.text, /Minalogic Partenaires sourcé .*Annuaire d’exemple 2025/);
+    assert.match(values.text, /Minalogic Partenaires source directe .*Annuaire d’exemple 2025/);
 
     const found = await world.visitor().get('/acteurs?q=minalogic+partenaires');
     assert.match(found.text, /Aller aux résultats \(1\)/);

@@ -54,7 +54,9 @@ story(
     const kalray = await world.visitor().get('/acteurs/kalray/chiffres');
     assert.match(
       kalray.text,
-      new RegExp(`31 décembre 2013 1 040 emplois ${wholeHeadcountNote} sourcé Annuaire d’exemple 2025`),
+      new RegExp(
+        `31 décembre 2013 1 040 emplois ${wholeHeadcountNote} source directe Annuaire d’exemple 2025`,
+      ),
     );
     assert.match(kalray.text, /env\. 45/);
     assert.match(kalray.text, /2014 1 234 500 €/);

@@ -262,7 +262,7 @@ onPeople(
       'criterion-1-op': '=',
       'criterion-1-value': 'oui',
     });
-    assert.match((await companiesTab(lead, rules)).text, /Algolab Indécise.*Bioxa Indécise/);
+    assert.match((await companiesTab(lead, rules)).text, /Algolab En suspens.*Bioxa En suspens/);
     await saveForm(lead, `${list}/nouvelle`, { organisation: 'Bioxa', year: '2025' });
     const decided = await companiesTab(lead, rules);
     assert.match(decided.text, /Bioxa Retenue.*Algolab Non retenue/);

@@ -33,10 +33,10 @@ export const versionWords = {
   file: { fr: 'Fichier', en: 'File' },
   size: { fr: 'Taille', en: 'Size' },
   bytes: { fr: (count: string) => `${count} octets`, en: (count: string) => `${count} bytes` },
-  print: { fr: 'Empreinte SHA-256', en: 'SHA-256 checksum' },
+  print: { fr: 'Code de contrôle (SHA-256)', en: 'Check code (SHA-256)' },
   printHint: {
-    fr: 'L’empreinte de chaque fichier figure aussi dans le journal. Elle permet de vérifier qu’un fichier est bien celui qui a été publié.',
-    en: 'Each file’s checksum is also in the audit log. Use it to check that a file is the one that was published.',
+    fr: 'Le code de contrôle de chaque fichier figure aussi dans le journal. Il permet de vérifier qu’un fichier est bien celui qui a été publié.',
+    en: 'Each file’s check code is also in the audit log. Use it to check that a file is the one that was published.',
   },
   factsHint: {
     fr: 'Les données saisies dans « Levées de fonds et chiffres », comme les effectifs, ne sont pas dans acteurs-chiffres.csv. Leurs valeurs actuelles sont dans le fichier',

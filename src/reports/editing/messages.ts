@@ -25,14 +25,14 @@ export const editWords = {
     en: (labels: string) =>
       `These figures are known for too few companies to open the report, and stay in their section: ${labels}.`,
   },
-  cohort: { fr: 'Promotion de champions présentée', en: 'Cohort of champions to show' },
+  cohort: { fr: 'Palmarès de champions présenté', en: 'Cohort of champions to show' },
   cohortOfYear: { fr: 'La dernière de l’année du rapport', en: 'The last one of the report’s year' },
   chooseOthers: { fr: 'En choisir d’autres', en: 'Choose others' },
   signedBy: { fr: 'Signature de l’édito', en: 'Foreword signed by' },
   signedByHint: { fr: 'Un nom et une fonction.', en: 'A name and a job title.' },
   internal: { fr: 'Chiffres de gestion', en: 'Internal figures' },
   internalHint: {
-    fr: 'Cotisations payées et impayées, adhésions non renouvelées, entreprises sorties de la promotion.',
+    fr: 'Cotisations payées et impayées, adhésions non renouvelées, entreprises sorties du palmarès.',
     en: 'Paid and unpaid dues, memberships not renewed, companies that left the cohort.',
   },
   keepInternal: { fr: 'Ne pas les publier', en: 'Do not publish them' },
@@ -87,7 +87,7 @@ export const editWords = {
       missions: 'Ouvrir les missions',
       surveys: 'Ouvrir les enquêtes',
       champions: 'Ouvrir les champions',
-      pickCohort: 'Choisir une promotion d’une autre année',
+      pickCohort: 'Choisir un palmarès d’une autre année',
     },
     en: {
       table: 'Fill in the table',
@@ -113,7 +113,7 @@ export const editWords = {
       events: 'aucun événement publié n’a commencé dans l’année. Les événements à venir ne sont pas comptés.',
       survey: 'aucune réponse n’a été acceptée pour cette année.',
       cohort:
-        'aucune promotion ne relève de cette année. Une promotion compte dans un seul rapport, en général celui de l’année de sa publication.',
+        'aucun palmarès ne relève de cette année. Un palmarès compte dans un seul rapport, en général celui de l’année de sa publication.',
       results: 'le territoire n’a pas de label pour cette année, ou aucun résultat n’est connu.',
       goals: 'aucun résultat d’objectif n’est connu, et aucun engagement n’est à publier.',
     },

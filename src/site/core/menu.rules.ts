@@ -59,7 +59,7 @@ const callsSection: MenuEntry = {
   path: '/appels',
   label: { fr: 'Appels', en: 'Calls' },
   about: {
-    fr: 'Candidater à un financement, à un salon, à une promotion ou à un prix.',
+    fr: 'Candidater à un financement, à un salon, à un palmarès ou à un prix.',
     en: 'Apply for funding, a trade show, a cohort or a prize.',
   },
   also: ['/places'],
@@ -140,8 +140,8 @@ export function sectionsOf(
       path: '/financements',
       label: { fr: 'Les financements', en: 'Funding' },
       about: {
-        fr: 'Les enveloppes, les aides attribuées et les paiements.',
-        en: 'Budgets, awards and payments.',
+        fr: 'Les fonds, les aides attribuées et les paiements.',
+        en: 'Funds, awards and payments.',
       },
       parent: '/programme',
     },

@@ -7,7 +7,7 @@ export const axesWords = {
   aim: { fr: 'Objectif', en: 'Aim' },
   sheet: { fr: 'Fiche qui donne le montant annoncé', en: 'Fact sheet that gives the announced amount' },
   sheetHint: {
-    fr: 'Sans fiche, la page additionne les montants annoncés des enveloppes de cet axe.',
-    en: 'Without one, the page adds up the announced amounts of this priority’s budgets.',
+    fr: 'Sans fiche, la page additionne les montants annoncés des fonds de cet axe.',
+    en: 'Without one, the page adds up the announced amounts of this priority’s funds.',
   },
 } as const;

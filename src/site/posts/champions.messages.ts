@@ -7,13 +7,13 @@ export const championNewsWords = {
       `${cohort}: ${counted(count, 'en', 'company', 'companies')} to watch`,
   },
   opening: {
-    fr: (owner: string, cohort: string) => `${owner} présente sa promotion « ${cohort} ».`,
+    fr: (owner: string, cohort: string) => `${owner} présente son palmarès « ${cohort} ».`,
     en: (owner: string, cohort: string) => `${owner} announces its “${cohort}” cohort.`,
   },
   picked: { fr: 'Voici le choix de l’équipe.', en: 'Here is the team’s choice.' },
-  link: { fr: 'Découvrir toute la promotion', en: 'See the whole cohort' },
+  link: { fr: 'Découvrir tout le palmarès', en: 'See the whole cohort' },
   exists: {
-    fr: 'Une actualité parle déjà de cette promotion : ',
+    fr: 'Une actualité parle déjà de ce palmarès : ',
     en: 'There is already news about this cohort: ',
   },
 } as const;

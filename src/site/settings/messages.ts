@@ -114,8 +114,8 @@ export const areaWords = {
     en: ['Labels', 'Calls for applications, review, jury and decisions.'],
   },
   funding: {
-    fr: ['Financements', 'Enveloppes, appels à projets, aides et paiements.'],
-    en: ['Funding', 'Budgets, funding calls, awards and payments.'],
+    fr: ['Financements', 'Fonds, appels à projets, aides et paiements.'],
+    en: ['Funding', 'Funds, funding calls, awards and payments.'],
   },
   international: {
     fr: ['International', 'Hubs, concours et missions à l’étranger.'],
@@ -140,7 +140,7 @@ export const areaWords = {
   places: {
     fr: [
       'Appels et missions',
-      'Vos appels pour un salon, une promotion ou un prix, et vos missions à l’étranger.',
+      'Vos appels pour un salon, un palmarès ou un prix, et vos missions à l’étranger.',
     ],
     en: ['Calls and missions', 'Your calls for a trade show, a cohort or a prize, and your missions abroad.'],
   },

@@ -61,7 +61,7 @@ export const pieceWords = {
   provided: { fr: 'Jointe', en: 'Attached' },
   explained: { fr: 'Laissée vide', en: 'Not attached' },
   missing: { fr: 'À joindre', en: 'Not attached yet' },
-  waived: { fr: 'Dispense accordée', en: 'Waived' },
+  waived: { fr: 'Non exigé', en: 'Not required' },
   reason: { fr: 'Raison', en: 'Reason' },
   givenOn: {
     fr: (day: string, who: string) => `Indiquée le ${day} par ${who}.`,

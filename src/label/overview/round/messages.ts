@@ -1,5 +1,5 @@
 export const labelRoundWords = {
-  completeness: { fr: 'Complétude', en: 'Completeness' },
+  completeness: { fr: 'Vérification du dossier', en: 'Application check' },
   review: { fr: 'Instruction', en: 'Assessment' },
   committee: { fr: 'Comité', en: 'Committee' },
   decision: { fr: 'À décider', en: 'To decide' },
