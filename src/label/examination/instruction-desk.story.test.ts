@@ -36,7 +36,7 @@ story(
     const done = await office.submit(page, 'Ne pas exiger ce point', filled);
     assert.match(
       done.text,
-      /Le lieu est en travaux Accordée par Mission French Tech, 23 novembre 2026\. Acte de référence : Courrier/,
+      /Le lieu est en travaux Décidé par Mission French Tech, 23 novembre 2026\. Acte de référence : Courrier/,
     );
     const { action, fields } = page.form('Ne pas exiger ce point');
     const twice = { ...fields, item: 'totem', reason: 'encore', basis: 'encore', once: 'a-second-waiver' };
