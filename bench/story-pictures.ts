@@ -9,13 +9,20 @@ interface Picture {
   readonly height: number;
   /** Another page than the one on the screen. */
   readonly path?: string;
+  /** That other page is opened with the player's session, and not as a visitor. */
+  readonly isSignedIn?: boolean;
 }
 
 /** By the screen after which each is taken. */
 const pictures: Readonly<Record<string, readonly Picture[]>> = {
   home: [{ file: 'home.jpg', height: 1000 }],
-  'support-done': [{ file: 'story.png', height: 1060, path: '/en/parcours' }],
-  vote: [{ file: 'vote.png', height: 820 }],
+  table: [
+    { file: 'table.png', height: 760 },
+    { file: 'editor.jpg', height: 860, path: '/en/territoire/pages/accueil', isSignedIn: true },
+  ],
+  'champions-done': [{ file: 'champions.jpg', height: 900 }],
+  'vote-done': [{ file: 'vote.png', height: 1180 }],
+  'payment-done': [{ file: 'fund.png', height: 880 }],
   'abroad-done': [
     { file: 'thread.png', height: 1500, path: `/en${applicationPath}/fil` },
     {
@@ -27,12 +34,14 @@ const pictures: Readonly<Record<string, readonly Picture[]>> = {
 };
 
 export async function takeReadmePicture(current: Page, screen: string, folder: string): Promise<void> {
-  for (const { file, height, path } of pictures[screen] ?? []) {
+  for (const { file, height, path, isSignedIn } of pictures[screen] ?? []) {
     const context = current.context();
-    const visitor = path ? await context.browser()?.newContext({ locale: 'en' }) : null;
+    const visitor = path && !isSignedIn ? await context.browser()?.newContext({ locale: 'en' }) : null;
     const page = await (visitor ?? context).newPage();
     await page.setViewportSize({ width: 1280, height });
     await page.goto(new URL(path ?? '', current.url()).href);
+    // The grid and the editor's preview are drawn after the page has loaded.
+    await page.waitForTimeout(2000);
     const image = sharp(await page.screenshot());
     const encoded = file.endsWith('.jpg')
       ? image.jpeg({ quality: 80, mozjpeg: true })

@@ -5,9 +5,14 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { actions } from '#app/example-story/rules.ts';
 import { launchChromium } from '../test/browser/chromium.ts';
-import { doneInStory, fillStoryForm, openNextAction } from '../test/browser/example-story-steps.ts';
+import {
+  fillStoryForm,
+  openNextAction,
+  openStoryTable,
+  seeResult,
+  storyButtons,
+} from '../test/browser/example-story-steps.ts';
 import { startApp } from '../test/browser/start-app.ts';
 import { streetOf, type Walker } from '../test/browser/walk.ts';
 import { takeReadmePicture } from './story-pictures.ts';
@@ -61,9 +66,14 @@ async function play(who: Walker, home: string): Promise<Screen[]> {
     await page.locator('[data-story-link]').click();
     await page.locator('.story-steps').waitFor();
   });
-  for (const { key } of actions) {
-    await reach(key, () => openNextAction(who, key));
-    await reach(`${key}-done`, () => fillStoryForm[key](who).then(() => doneInStory(who, key)));
+  await reach('table', () => openStoryTable(who));
+  for (const key of storyButtons) {
+    const fill = fillStoryForm[key];
+    if (fill) await reach(key, () => openNextAction(who, key));
+    await reach(`${key}-done`, async () => {
+      await (fill ? fill(who) : openNextAction(who, key));
+      await seeResult(who, key);
+    });
   }
   return screens;
 }

@@ -4,7 +4,6 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import type { APIResponse, Locator } from 'playwright-core';
-import { actions } from '#app/example-story/rules.ts';
 import { loadExampleYear } from '#app/example-year/example.ts';
 import type { Role } from '#kit/context/viewer.ts';
 import { peopleWords } from '#people/core/messages.ts';
@@ -12,7 +11,13 @@ import { demoWords, suggestions } from '#people/sign-in/demo.messages.ts';
 import { type ExampleRole, exampleRoles } from '../harness/readers.ts';
 import { lastEntries, lastEntry } from '../harness/stored.ts';
 import { axeViolations, closeWindows, launchChromium } from './chromium.ts';
-import { doneInStory, fillStoryForm, openNextAction } from './example-story-steps.ts';
+import {
+  fillStoryForm,
+  openNextAction,
+  openStoryTable,
+  seeResult,
+  storyButtons,
+} from './example-story-steps.ts';
 import { startWorld } from './start-world.ts';
 import { streetOf, type Walker } from './walk.ts';
 
@@ -196,7 +201,7 @@ const cards: Readonly<Record<ExampleRole, Card>> = {
     async play(who) {
       await who.follows(demoWords.begin);
       await follow(who, 'onglet=decision');
-      await who.reads(/Décision de répétition/);
+      await who.reads(/Décision d’essai/);
       await follow(who, 'onglet=rapports');
       await who.reads(/piece-fictive/);
     },
@@ -256,9 +261,10 @@ test('the story is played from the home page on a phone: in order, out of order 
     page.request.post('/parcours', { form: { step }, headers: { origin: world.url }, maxRedirects: 0 });
   await who.opens('/');
   await page.locator('[data-story-link]').click();
-  for (const [index, { key }] of actions.entries()) {
-    const later = actions[index + 1];
-    if (later) assert.equal((await post(later.key)).status(), 409, `${later.key} before ${key}`);
+  await openStoryTable(who);
+  for (const [index, key] of storyButtons.entries()) {
+    const later = storyButtons[index + 1];
+    if (later) assert.equal((await post(later)).status(), 409, `${later} before ${key}`);
     const said = key === 'dossier' ? await page.evaluateHandle(recordAnnouncements) : null;
     await openNextAction(who, key);
     if (said) {
@@ -269,24 +275,29 @@ test('the story is played from the home page on a phone: in order, out of order 
         instruction,
       ] as const);
     }
-    if (key === 'vote') {
+    if (key === 'filing') {
       assert.deepEqual(await axeViolations(page), []);
-      // The visitor leaves, and comes back to the same open vote.
-      const seat = page.url();
+      // The visitor leaves, and comes back to the same form.
+      const form = page.url();
       await page.context().clearCookies();
       await who.opens('/parcours');
       assert.deepEqual(await axeViolations(page), []);
       await openNextAction(who, key);
-      assert.equal(page.url(), seat);
+      assert.equal(page.url(), form);
     }
-    await page.locator('[data-story-jump]').click();
-    await page.locator(':target:focus').waitFor();
-    await page.waitForFunction(() => {
-      const box = document.querySelector(':target')?.getBoundingClientRect();
-      return box && box.height > 0 && box.bottom > 0 && box.top < innerHeight;
-    });
-    await fillStoryForm[key](who);
-    await doneInStory(who, key);
+    const fill = fillStoryForm[key];
+    if (fill) {
+      await page.locator('[data-story-jump]').click();
+      await page.locator(':target:focus').waitFor();
+      await page.waitForFunction(() => {
+        const box = document.querySelector(':target')?.getBoundingClientRect();
+        return box && box.height > 0 && box.bottom > 0 && box.top < innerHeight;
+      });
+      await fill(who);
+    }
+    await seeResult(who, key);
+    const bar = await page.locator('.story-bar').boundingBox();
+    assert.ok(bar && bar.height < 844 / 5, `the bar after ${key} is ${bar?.height} px high`);
     const last = await lastEntry(world);
     assert.equal((await post(key)).status(), 303);
     assert.deepEqual(await lastEntry(world), last, `${key} a second time`);

@@ -4,19 +4,19 @@ import { inLang } from '#kit/base/i18n.ts';
 import { confirmationOf } from '#kit/http/just-saved.ts';
 import type { Route } from '#kit/http/route.ts';
 import type { SiteFrame, Visit } from '#kit/http/visit.ts';
-import { ActionButton, DeclinedLine, EndLinks, OutcomeLine } from './controls.component.tsx';
-import { actionWords, storyWords } from './messages.ts';
+import { ActionButton, EndLinks } from './controls.component.tsx';
+import { actionWords, steps, storyWords } from './messages.ts';
 import { hasStory, isStoryBegun, readProgress } from './progress.queries.ts';
 import {
   actions,
   applicationPath,
   applicationSlug,
-  formAnchors,
   mandateOf,
   nextAction,
   type Progress,
   type StoryAction,
   storyPath,
+  tablePath,
 } from './rules.ts';
 
 interface Props {
@@ -52,11 +52,13 @@ function isBarShown({ path }: Visit, progress: Progress): boolean {
   return [last, `${applicationPath}/fil`, `${applicationPath}/suivi`].includes(path);
 }
 
-function isAtForm({ path, viewer }: Visit, { states }: Progress, { key, player }: StoryAction): boolean {
-  const { formPath, isDeclined } = states[key];
-  if (formPath === null || isDeclined || (player && viewer.acting?.id !== mandateOf(player))) return false;
-  // The ballot links to the item's texts.
-  return path.startsWith(formPath) || path.startsWith(formPath.replace(/\/ma-place$/, '/points/'));
+function isLead({ viewer }: Visit): boolean {
+  return viewer.acting?.id === mandateOf('territory-lead');
+}
+
+function isAtForm(visit: Visit, { states }: Progress, { key }: StoryAction): boolean {
+  const { formPath, anchor } = states[key];
+  return anchor !== undefined && visit.path === formPath && isLead(visit);
 }
 
 function StoppedBar({ visit }: Props): VNode {
@@ -73,74 +75,56 @@ function StoppedBar({ visit }: Props): VNode {
 }
 
 function Bar({ visit, progress }: Props): VNode {
-  const w = inLang(storyWords, visit.lang);
+  const { lang, path } = visit;
+  const w = inLang(storyWords, lang);
   const next = nextAction(progress);
-  const isInstructing = next !== null && isAtForm(visit, progress, next);
+  if (next && isAtForm(visit, progress, next))
+    return <FormBar visit={visit} progress={progress} action={next} />;
   const last = actions[(next ? actions.indexOf(next) : actions.length) - 1];
   const outcome = last && progress.states[last.key].outcome;
-  const isAfterForm = !isInstructing && confirmationOf(visit) !== null;
-  const isLongForm = isInstructing && (next.key === 'champions' || next.key === 'dossier');
-  const isDeclined = next !== null && progress.states[next.key].isDeclined;
-  const showsOutcome = !isDeclined && (!isInstructing || next.key === 'filing');
-  // A ballot has its own receipt, and the council's result comes with the next form.
-  const isNews = last?.key === 'vote' ? isInstructing : isAfterForm;
+  const isAfterForm = confirmationOf(visit) !== null;
+  const result = last && outcome && outcome !== 'skipped' ? outcome : null;
+  // The team's form leads to a working page, and the step ends on the page that readers get.
+  const isAfterOwnForm = isAfterForm && last?.player === 'territory-lead' && isLead(visit);
+  const isAtResult = path === result?.path && (result.reader !== undefined || !isAfterOwnForm);
+  const shown = last && result && (isAtResult || isAfterOwnForm) ? last : null;
+  const step = (shown ?? next)?.step ?? steps.length;
+  const elsewhere =
+    path === tablePath && step === 1 ? w.table : next ? steps[step - 1]?.summary[lang] : w.finished;
+  const words = shown && actionWords[shown.key];
   return (
-    <aside
-      class="story-bar"
-      aria-label={w.bar}
-      data-after-form={isAfterForm || undefined}
-      data-long-form={isLongForm || undefined}
-    >
-      {showsOutcome && last && outcome && outcome !== 'skipped' && (
-        <OutcomeLine visit={visit} action={last.key} outcome={outcome} isAnnounced={isNews} />
-      )}
-      {isDeclined && <DeclinedLine visit={visit} action={next.key} />}
-      {!next && <EndLinks visit={visit} />}
-      {isAfterForm && (
-        <p hidden data-announced>
-          {next ? w.nextAbove(actionWords[next.key].button[visit.lang]) : w.finished}
-        </p>
-      )}
-      {next && isInstructing && <Instruction visit={visit} progress={progress} action={next} />}
-      {next && !isInstructing && (
-        <div class="row" data-story-next={next.key}>
-          <a href={visit.href(storyPath)}>{w.step(next.step)}</a>
-          <ActionButton visit={visit} action={next.key} />
-        </div>
+    <aside class="story-bar" aria-label={w.bar} data-after-form={isAfterForm || undefined}>
+      <p data-story-done={shown?.key} data-announced={shown ? '' : undefined}>
+        <a href={visit.href(storyPath)}>{w.step(step)}</a>{' '}
+        {words ? (isAtResult ? words.outcome(result?.numbers ?? [])[lang] : w.saved) : elsewhere}{' '}
+        {isAtResult && shown?.key === 'dossier' && (
+          <a href={visit.href(`${applicationPath}/dossier.pdf`)} data-turbo="false">
+            {w.pdf}
+          </a>
+        )}
+      </p>
+      {shown && !isAtResult ? (
+        <ActionButton visit={visit} action={shown} isDone />
+      ) : next ? (
+        <ActionButton visit={visit} action={next} />
+      ) : (
+        <EndLinks visit={visit} />
       )}
     </aside>
   );
 }
 
-function Instruction({ visit, progress, action }: Props & { readonly action: StoryAction }): VNode {
-  const { lang } = visit;
-  const { role, instruction, prepares } = actionWords[action.key];
-  const { formPath, anchor = formAnchors[action.key] } = progress.states[action.key];
-  const page = formPath === null || visit.path.startsWith(formPath) ? '' : visit.href(formPath);
+function FormBar({ visit, progress, action }: Props & { readonly action: StoryAction }): VNode {
+  const w = inLang(storyWords, visit.lang);
   return (
-    <div data-story-form={action.key}>
+    <aside class="story-bar" aria-label={w.bar} data-story-form={action.key}>
       <p data-announced>
-        <a href={visit.href(storyPath)}>{storyWords.step[lang](action.step)}</a> · {role[lang]}{' '}
-        <span class="story-instruction">
-          <strong>{instruction[lang]}</strong>{' '}
-          <a href={`${page}#${anchor}`} data-turbo="false" data-story-jump>
-            {storyWords.toForm[lang]}
-          </a>
-        </span>
-        {action.key === 'support' && (
-          <span class="story-preview">
-            <strong>{storyWords.signPreview[lang]}</strong>{' '}
-            <a href="#preview-title" data-turbo="false">
-              {storyWords.toLetter[lang]}
-            </a>
-          </span>
-        )}
+        <a href={visit.href(storyPath)}>{w.step(action.step)}</a>{' '}
+        <strong>{actionWords[action.key].instruction?.[visit.lang]}</strong>
       </p>
-      {prepares && (
-        <p class="story-prepares">
-          {storyWords.doneForYou[lang]} {prepares[lang]}
-        </p>
-      )}
-    </div>
+      <a href={`#${progress.states[action.key].anchor}`} data-turbo="false" data-story-jump>
+        {w.toForm}
+      </a>
+    </aside>
   );
 }

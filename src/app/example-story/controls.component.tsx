@@ -5,64 +5,35 @@ import type { Visit } from '#kit/http/visit.ts';
 import { ProgressField } from '#kit/jobs/progress-page.tsx';
 import { dossierNavWords } from '#label/core/dossier.messages.ts';
 import { actionWords, storyWords } from './messages.ts';
-import { type ActionKey, applicationPath, mandateOf, type Outcome, storyPath } from './rules.ts';
+import { applicationPath, type StoryAction, storyPath, tablePath } from './rules.ts';
 
 interface Props {
   readonly visit: Visit;
-  readonly action: ActionKey;
+  readonly action: StoryAction;
+  /** The button opens the action's result, in the role that may read it. */
+  readonly isDone?: boolean;
+  readonly kind?: 'quiet';
 }
 
-/** With `isDone`, it opens the action's result in the role that may read it. */
-export function ActionButton({ visit, action, isDone }: Props & { readonly isDone?: boolean }): VNode {
+export function ActionButton({ visit, action: { key, player }, isDone, kind }: Props): VNode {
+  const startsAtTable = key === 'champions' && !isDone && visit.path !== tablePath;
+  const { button, see } = actionWords[key];
+  const label = startsAtTable ? storyWords.toTable : isDone ? see : button;
   return (
-    <form method="post" action={visit.href(storyPath)}>
+    <form method="post" action={visit.href(storyPath)} data-story-next={isDone ? undefined : key}>
       <ProgressField />
-      <input type="hidden" name="step" value={action} />
+      <input type="hidden" name="step" value={key} />
+      {startsAtTable && <input type="hidden" name="open" value="table" />}
+      {(isDone || player !== 'territory-lead') && <input type="hidden" name="open" value="result" />}
       <button
         type="submit"
         class="button"
-        data-kind={isDone ? 'quiet' : undefined}
+        data-kind={kind}
         data-turbo-submits-with={storyWords.preparing[visit.lang]}
       >
-        {(isDone ? storyWords.see : actionWords[action].button)[visit.lang]}
+        {label[visit.lang]}
       </button>
     </form>
-  );
-}
-
-interface OutcomeProps extends Props {
-  readonly outcome: Outcome;
-  /** A screen reader says it when the page opens. */
-  readonly isAnnounced?: boolean;
-}
-
-/** What an action changed, and the way to it. */
-export function OutcomeLine({ visit, action, outcome, isAnnounced }: OutcomeProps): VNode {
-  const { reader, path, numbers } = outcome;
-  const announced = isAnnounced ? '' : undefined;
-  const words = actionWords[action];
-  const text = ((outcome.isDeclined && words.declined) || words.outcome(numbers))[visit.lang];
-  const needsRole = reader !== undefined && visit.viewer.acting?.id !== mandateOf(reader);
-  return (
-    <div class="story-outcome" data-story-done={action}>
-      {needsRole || visit.path === path ? (
-        <p data-announced={announced}>{text}</p>
-      ) : (
-        <a href={visit.href(path)} data-announced={announced}>
-          {text}
-        </a>
-      )}
-      {needsRole && <ActionButton visit={visit} action={action} isDone />}
-    </div>
-  );
-}
-
-/** What the visitor's refusal did, and what the action's button does next. */
-export function DeclinedLine({ visit, action }: Props): VNode {
-  return (
-    <p data-story-declined={action} data-announced={visit.path === storyPath ? undefined : ''}>
-      {actionWords[action].declined?.[visit.lang]}
-    </p>
   );
 }
 
@@ -71,13 +42,14 @@ export function EndLinks({ visit }: Pick<Props, 'visit'>): VNode {
   const thread = `${applicationPath}/fil`;
   return (
     <p class="row" data-story-end>
-      <strong>{w.finished}</strong>
       {visit.path !== thread && (
         <a class="button" href={visit.href(thread)}>
           {dossierNavWords.thread[visit.lang]}
         </a>
       )}
-      <a href={visit.href(`${applicationPath}/suivi`)}>{w.localTeam}</a>
+      {[thread, storyPath].includes(visit.path) && (
+        <a href={visit.href(`${applicationPath}/suivi`)}>{w.localTeam}</a>
+      )}
       <a href={visit.href('/entrer-comme')}>{w.otherRoles}</a>
     </p>
   );

@@ -24,10 +24,19 @@ import { type SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, story, type World } from '../../../test/harness/world.ts';
 import { loadExampleYear } from '../example-year/example.ts';
 import { signedBy, viewerOf } from '../example-year/year.ts';
-import { actionWords, opinionWords, storyWords } from './messages.ts';
+import { opinionWords, storyWords } from './messages.ts';
 import { decisionReasons, opinionText } from './opinion.rules.ts';
 import { adoptedResolution } from './progress.queries.ts';
-import { type ActionKey, applicationId, applicationPath, applicationSlug, storyPath } from './rules.ts';
+import {
+  type ActionKey,
+  applicationId,
+  applicationPath,
+  applicationSlug,
+  fundPath,
+  mandateOf,
+  storyPath,
+  tablePath,
+} from './rules.ts';
 
 type Answers = Readonly<Record<string, string>>;
 
@@ -44,21 +53,29 @@ function submit(who: Visitor, page: SeenPage, field: string, answers: Answers = 
   return who.post(form.getAttribute('action') ?? page.path, { ...Object.fromEntries(values), ...answers });
 }
 
+/** As release 0.9's buttons did: the post opens the form, whoever's it is. */
 async function play(who: Visitor, step: ActionKey, field: string, answers: Answers = {}): Promise<SeenPage> {
   const page = (await who.post(storyPath, { step })).withStatus(200);
-  assert.ok(page.root.querySelector(`[data-story-form=${step}]`), page.text);
+  assert.ok(page.root.querySelector(`[data-story-form=${step}], [data-story-next=${step}]`), page.text);
   return (await submit(who, page, field, answers)).withStatus(200);
 }
 
-const plain = (text: string): string => text.replace(/\s+/g, ' ');
+/** Presses the button of the story's bar or page. */
+function press(who: Visitor, { root, text }: SeenPage): Promise<SeenPage> {
+  const forms = root.querySelectorAll('.story-bar form, main [data-story-next]');
+  assert.equal(forms.length, 1, text);
+  const fields = forms[0]?.querySelectorAll('[name=step], [name=open]') ?? [];
+  const values = fields.map((one) => [one.getAttribute('name'), one.getAttribute('value')]);
+  return who.post(storyPath, Object.fromEntries(values));
+}
 
-/** What the story's bar has a screen reader say when the page opens. */
-function announced({ root }: SeenPage): string[] {
-  return root.querySelectorAll('.story-bar [data-announced]').map((one) => plain(one.text));
+function assertShows(page: SeenPage, step: ActionKey, path: string): SeenPage {
+  assert.ok(page.withStatus(200).path.startsWith(path), `${step} ends on ${page.path}: ${page.text}`);
+  assert.ok(page.root.querySelector(`.story-bar [data-story-done=${step}][data-announced]`), page.text);
+  return page;
 }
 
 function assertWayOn({ root, text }: SeenPage, step: ActionKey): void {
-  assert.ok(root.querySelector(`.story-bar [data-story-declined=${step}]`), text);
   assert.ok(root.querySelector(`.story-bar [data-story-next=${step}] button`), text);
 }
 
@@ -152,13 +169,11 @@ async function playToTheLabel(world: World, who: Visitor): Promise<void> {
   assert.equal(await nextOffered(who), 'vote');
   const seat = await who.post(storyPath, { step: 'vote' });
   const texts = await who.get(seat.path.replace('/ma-place', '/points/2/textes'));
-  assert.ok(texts.root.querySelector('#note') && texts.root.querySelector('[data-story-form=vote]'));
-  const voted = await play(who, 'vote', 'choice', { choice: 'for' });
-  assert.deepEqual(announced(voted), [storyWords.nextAbove.fr(actionWords.filing.button.fr)].map(plain));
-  const filing = await who.post(storyPath, { step: 'filing' });
-  assert.ok(filing.root.querySelector('[data-story-done=vote] [data-announced]'), 'the result is said');
+  assert.ok(texts.root.querySelector('#note') && texts.root.querySelector('[data-story-next=vote]'));
+  await play(who, 'vote', 'choice', { choice: 'for' });
+  assert.equal(await nextOffered(who), 'filing');
   const filed = await play(who, 'filing', 'attests', { attests: 'yes' });
-  assert.ok(filed.root.querySelector('[data-story-done=filing] [data-announced]'));
+  assert.ok(filed.root.querySelector('[data-story-done=filing][data-announced]'));
   const check = await who.get(`${applicationPath}/dossier/verification`);
   check.shows(filingWords.unchanged.fr(1)).lacks(dossierWords.goFile, dossierWords.checkLead);
   await play(who, 'score', 'score-C1', { 'score-C1': '5', act: 'give' });
@@ -190,6 +205,41 @@ async function assertEnding(world: World, who: Visitor): Promise<void> {
   assert.equal(texts('.commitment-amount small').length, 1);
 }
 
+story('the story starts in the table, and one button leads from each result to the next', async (world) => {
+  await loadExampleYear(world.ctx);
+  const before = await realRecords(world);
+  const who = world.visitor();
+  const table = await press(who, await who.get(storyPath));
+  assert.equal(table.path, tablePath);
+  const published = await submit(who, await press(who, table), 'result');
+  const champions = assertShows(await press(who, published), 'champions', '/champions');
+  const answered = await submit(who, await press(who, champions), 'text', { text: 'Camille Roux' });
+  const dossier = assertShows(await press(who, answered), 'dossier', `${applicationPath}/dossier/lecture`);
+  assert.ok(dossier.root.querySelector('.story-bar a[href$="/dossier.pdf"]'));
+  const supporters = assertShows(await press(who, dossier), 'support', applicationPath).shows('Nivosphère');
+  const vote = assertShows(await press(who, supporters), 'vote', '/conseil/deliberations/');
+  const filed = await submit(who, await press(who, vote), 'attests', { attests: 'yes' });
+  const label = assertShows(await press(who, filed), 'decision', applicationPath);
+  assert.ok(label.root.querySelector('[data-labelled]') && !supporters.root.querySelector('[data-labelled]'));
+  const fund = assertShows(await press(who, label), 'payment', fundPath);
+  const box = 'actor-nivosphere-fictive';
+  const added = await submit(who, await press(who, fund), box, { [box]: 'yes' });
+  assert.ok(
+    assertShows(await press(who, added), 'abroad', '/international/').root.querySelector('[data-story-end]'),
+  );
+
+  const authorOf = async (event: string): Promise<unknown> => {
+    const query = 'select mandate_id from journal.entry where event = $1 order by seq desc limit 1';
+    return (await sqlOn<{ mandate_id: string | null }>(world, query, [event]))[0]?.mandate_id;
+  };
+  assert.equal(await authorOf('letter.signed'), null);
+  assert.equal(await authorOf('review.given'), mandateOf('expert'));
+  assert.equal(await authorOf('decision.taken'), mandateOf('deciding-authority'));
+  assert.equal(await authorOf('payment.confirmed'), mandateOf('operator'));
+  assert.deepEqual(await realRecords(world), before);
+  await assertEnding(world, who);
+});
+
 story('the story is played through the ordinary actions, and changes no real record', async (world) => {
   await loadExampleYear(world.ctx);
   const before = await realRecords(world);
@@ -206,7 +256,8 @@ story('the story is played through the ordinary actions, and changes no real rec
   assert.deepEqual(await lastEntry(world), prepared);
   await play(who, 'payment', 'bankReference', { bankReference: 'TOKYO-1' });
   const box = 'actor-nivosphere-fictive';
-  assert.ok((await play(who, 'abroad', box, { [box]: 'yes' })).root.querySelector('[data-story-end]'));
+  const added = await play(who, 'abroad', box, { [box]: 'yes' });
+  assert.ok((await press(who, added)).root.querySelector('[data-story-end]'));
 
   assert.deepEqual(await realRecords(world), before);
   assert.deepEqual(
@@ -251,8 +302,10 @@ story('the story goes on after the expert stands aside', async (world) => {
   const named = form?.querySelector('[name=named]')?.getAttribute('value') ?? assert.fail();
   (await who.post('/expertise/conflits', { named, reason: 'Un client.' })).withStatus(200);
   assert.equal(await nextOffered(who), 'decision');
-  (await play(who, 'decision', 'answer', { answer: 'approved' })).shows(opinionWords.unscored.fr);
+  await press(who, await who.get(storyPath));
   assert.equal(await nextOffered(who), 'payment');
+  const authority = await world.enter('mandate/deciding-authority');
+  (await authority.get(`/decisions/${applicationSlug}`)).shows(opinionWords.unscored.fr);
 });
 
 test('the opinion and the decision are true to low scores', () => {

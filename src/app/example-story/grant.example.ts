@@ -13,7 +13,7 @@ import type { Application } from '#funding/model/application.rules.ts';
 import { stateOf, tranchesNow, waitingReport } from '#funding/model/application-state.rules.ts';
 import { accountInForce, type Order } from '#funding/model/order.rules.ts';
 import { copyState, copyVersion } from '#funding/model/signed-copy.rules.ts';
-import { approveOrder, prepareOrder } from '#funding/payments/orders.actions.ts';
+import { approveOrder, confirmPayment, prepareOrder } from '#funding/payments/orders.actions.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { submitted } from '#kit/fields/submitted.ts';
@@ -55,7 +55,7 @@ async function fundingContext(visit: Visit, player: Player): Promise<ActionConte
 async function obtainGrant(visit: Visit, stage: Stage): Promise<void> {
   const fields: Fields = {
     ...(await readStoryContent(visit.lang)).grant,
-    beneficiary: 'Digital Grenoble (répétition)',
+    beneficiary: 'Digital Grenoble (essai)',
     'tranche-1-day': stage.day(0),
     'tranche-2-day': stage.day(120),
     finalReportOn: stage.day(180),
@@ -78,10 +78,13 @@ async function obtainGrant(visit: Visit, stage: Stage): Promise<void> {
   }
 }
 
+async function standingOrder({ ctx }: Visit): Promise<Order | undefined> {
+  const orders = await readOrders(ctx, await applicationsById(ctx, [grantId]));
+  return orders.find(({ state }) => state !== 'voided');
+}
+
 async function orderPayment(visit: Visit, stage: Stage): Promise<void> {
-  const standingOrder = async (): Promise<Order | undefined> =>
-    (await readOrders(visit.ctx, [await stage.application(grantId)])).find(({ state }) => state !== 'voided');
-  if (!(await standingOrder())) {
+  if (!(await standingOrder(visit))) {
     const grant = await stage.application(grantId);
     const tranche = required(
       tranchesNow(grant).find(({ state }) => state === 'payable'),
@@ -90,7 +93,7 @@ async function orderPayment(visit: Visit, stage: Stage): Promise<void> {
     const sent = stage.sent({ seen: `${tranche.balances.payable}` });
     await accepted(prepareOrder(await fundingContext(visit, 'fund-manager'), grant, tranche.id, sent));
   }
-  const order = required(await standingOrder(), 'NOT_FOUND');
+  const order = required(await standingOrder(visit), 'NOT_FOUND');
   if (order.state !== 'prepared') return;
   const sent = stage.sent({ seen: accountInForce(order.award).id, checked: 'yes' });
   await accepted(approveOrder(await fundingContext(visit, 'operator'), order, sent));
@@ -114,4 +117,11 @@ export async function preparePayment(visit: Visit): Promise<null> {
   await orderPayment(visit, stage);
   await linkToNetwork(visit);
   return null;
+}
+
+export async function payGrant(visit: Visit): Promise<void> {
+  const order = required(await standingOrder(visit), 'NOT_FOUND');
+  const operator = await fundingContext(visit, 'operator');
+  const sent = new Stage(visit.ctx).sent({ day: operator.today, bankReference: 'FICTIF-TOKYO' });
+  await accepted(confirmPayment(operator, order, sent));
 }

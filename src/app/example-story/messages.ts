@@ -6,8 +6,8 @@ import { type ActionKey, stepCount, suggestedLeader } from './rules.ts';
 export const storyWords = {
   title: { fr: 'Une candidature en dix minutes', en: 'One application in ten minutes' },
   lead: {
-    fr: 'Grenoble demande le label. À chaque étape, vous prenez un rôle et Totem fait le travail des autres. Vous pouvez partir, puis reprendre.',
-    en: 'Grenoble applies for the label. At each step you take one role, and Totem does the others’ paperwork. You can leave and come back.',
+    fr: 'Vous menez l’équipe de Grenoble, qui demande le label. Ce qui revient aux autres se fait d’un clic. Vous pouvez partir, puis reprendre.',
+    en: 'You lead Grenoble’s team, which applies for the label. Other people’s part takes one click. You can leave and come back.',
   },
   bar: { fr: 'Parcours de l’exemple', en: 'The example’s story' },
   step: {
@@ -15,21 +15,15 @@ export const storyWords = {
     en: (step: number) => `Step ${step} of ${stepCount}`,
   },
   preparing: { fr: 'Préparation…', en: 'Preparing…' },
-  see: { fr: 'Voir', en: 'View' },
   toForm: { fr: 'Aller au formulaire', en: 'Go to the form' },
-  nextAbove: {
-    fr: (button: string) => `Pour continuer, le bouton « ${button} » est avant le contenu de la page.`,
-    en: (button: string) => `To go on, the button “${button}” is before the page’s content.`,
+  toTable: { fr: 'Ouvrir le tableau des entreprises', en: 'Open the table of companies' },
+  table: {
+    fr: 'Voici le tableau de votre équipe : les entreprises du territoire, à trier, filtrer et corriger sur place.',
+    en: 'This is your team’s table: the territory’s companies, to sort, filter and correct in place.',
   },
-  toLetter: { fr: 'Aller à la lettre', en: 'Go to the letter' },
-  signPreview: { fr: 'Relisez la lettre, puis signez.', en: 'Read the letter over, then sign.' },
+  saved: { fr: 'C’est enregistré.', en: 'That is saved.' },
+  pdf: { fr: 'Ouvrir le PDF mis en page', en: 'Open the typeset PDF' },
   startAgain: { fr: 'Recommencer', en: 'Start again' },
-  doneForYou: { fr: 'Fait pour vous :', en: 'Done for you:' },
-  willPrepare: { fr: 'Totem se charge du reste :', en: 'Totem does the rest:' },
-  afterStep: {
-    fr: (step: number) => `Après l’étape ${step}.`,
-    en: (step: number) => `After step ${step}.`,
-  },
   tooEarly: {
     fr: (name: string) => `Cette étape vient plus tard. Commencez par « ${name} ».`,
     en: (name: string) => `That step comes later. Begin with “${name}”.`,
@@ -61,172 +55,148 @@ export const storyWords = {
   },
 } as const;
 
-export const stepTitles: readonly Said[] = [
-  { fr: 'Nommer les champions', en: 'Name the champions' },
-  { fr: 'Finir le dossier', en: 'Finish the application' },
-  { fr: 'Signer un soutien', en: 'Sign as a supporter' },
-  { fr: 'Voter au conseil', en: 'Vote as a councillor' },
-  { fr: 'Déposer, noter et attribuer le label', en: 'Submit, score and grant the label' },
-  { fr: 'Payer et partir à l’étranger', en: 'Pay and go abroad' },
+export const steps: readonly { readonly title: Said; readonly summary: Said }[] = [
+  {
+    title: { fr: 'Les champions', en: 'The champions' },
+    summary: {
+      fr: 'Partez du tableau des entreprises, et publiez les cinq qui croissent le plus vite sur votre site.',
+      en: 'Start from the table of companies, and publish the five that grow fastest on your site.',
+    },
+  },
+  {
+    title: { fr: 'Le dossier', en: 'The application' },
+    summary: {
+      fr: 'Répondez à la dernière question, puis lisez le dossier mis en page.',
+      en: 'Answer the last question, then read the typeset application.',
+    },
+  },
+  {
+    title: { fr: 'Les soutiens et le vote', en: 'The supporters and the vote' },
+    summary: {
+      fr: 'Une entreprise signe sa lettre de soutien, puis le conseil de la métropole vote.',
+      en: 'A company signs its letter of support, then the metropolitan council votes.',
+    },
+  },
+  {
+    title: { fr: 'Le label', en: 'The label' },
+    summary: {
+      fr: 'Déposez le dossier : un expert le note, et le ministère décide.',
+      en: 'Submit the application: an expert scores it, and the ministry decides.',
+    },
+  },
+  {
+    title: { fr: 'Le fonds', en: 'The fund' },
+    summary: {
+      fr: 'Un fonds accorde une subvention pour un salon à Tokyo, et la verse.',
+      en: 'A fund awards a grant for a trade show in Tokyo, and pays it.',
+    },
+  },
+  {
+    title: { fr: 'La délégation', en: 'The delegation' },
+    summary: { fr: 'Emmenez vos champions au salon.', en: 'Take your champions to the show.' },
+  },
 ];
 
 interface ActionWords {
   readonly button: Said;
-  readonly role: Said;
-  /** What its button does for the other roles. */
-  readonly prepares: Said | null;
-  readonly instruction: Said;
+  /** Only the team's own forms have one. */
+  readonly instruction?: Said;
+  /** The button that opens the result. */
+  readonly see: Said;
+  /** What the result's page shows. */
   readonly outcome: (numbers: readonly number[]) => Said;
-  /** What happened when the visitor said no, and how the story goes on. */
-  readonly declined?: Said;
 }
-
-const lead: Said = { fr: 'Vous menez l’équipe de Grenoble.', en: 'You lead Grenoble’s team.' };
 
 export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
   champions: {
-    button: { fr: 'Publier les champions', en: 'Publish the champions' },
-    role: lead,
-    prepares: {
-      fr: 'un classement des entreprises par croissance.',
-      en: 'a ranking of companies by growth.',
+    button: { fr: 'Choisir les champions', en: 'Choose the champions' },
+    instruction: {
+      fr: 'Totem a classé les entreprises par croissance : vérifiez les cinq noms, puis publiez.',
+      en: 'Totem has ranked the companies by growth: check the five names, then publish.',
     },
-    instruction: { fr: 'Vérifiez les cinq noms, puis publiez.', en: 'Check the five names, then publish.' },
+    see: { fr: 'Voir les champions sur le site', en: 'See the champions on the site' },
     outcome: ([count]) => ({
-      fr: `Champions publiés : ${count}. Ils entrent dans le dossier.`,
-      en: `Champions published: ${count}. They now appear in the application.`,
+      fr: `Voici vos ${count} champions sur votre site public ; ils entrent aussi dans le dossier.`,
+      en: `These are your ${count} champions on your public site; they also join the application.`,
     }),
   },
   dossier: {
-    button: { fr: 'Répondre à la question qui manque', en: 'Answer the missing question' },
-    role: lead,
-    prepares: {
-      fr: 'les autres réponses, en français puis en anglais.',
-      en: 'the other answers, in English and then in French.',
-    },
+    button: { fr: 'Finir le dossier', en: 'Finish the application' },
     instruction: {
-      fr: `Seule cette question est sans réponse. Répondez, cochez « Cette réponse est prête », puis choisissez « Enregistrer et continuer ». Par exemple : « ${suggestedLeader}, qui a fondé deux entreprises. »`,
-      en: `Only this question has no answer. Answer it, tick “This answer is ready”, then press “Save and continue”. For example: “${suggestedLeader}, who founded two companies.”`,
+      fr: `Il ne manque que cette réponse : écrivez un nom, par exemple « ${suggestedLeader} », puis enregistrez.`,
+      en: `Only this answer is missing: write a name, such as “${suggestedLeader}”, then save.`,
     },
+    see: { fr: 'Lire le dossier', en: 'Read the application' },
     outcome: () => ({
-      fr: 'Votre réponse complète le dossier. Les autres questions ont déjà la leur.',
-      en: 'Your answer completes the application. The other questions are already answered.',
+      fr: 'Voici votre dossier, avec ses chiffres, sa carte et vos champions.',
+      en: 'This is your application, with its figures, its map and your champions.',
     }),
   },
   support: {
-    button: { fr: 'Signer une lettre de soutien', en: 'Sign a letter of support' },
-    role: { fr: 'Vous dirigez Nivosphère, sans compte.', en: 'You run Nivosphère, and have no account.' },
-    prepares: { fr: 'l’équipe vous envoie un lien personnel.', en: 'the team sends you a personal link.' },
-    instruction: {
-      fr: 'Inventez un nom et une fonction, puis relisez la lettre.',
-      en: 'Make up a name and a job title, then preview the letter.',
-    },
+    button: { fr: 'Recevoir une lettre de soutien', en: 'Get a letter of support' },
+    see: { fr: 'Voir les soutiens', en: 'See the supporters' },
     outcome: ([count]) => ({
-      fr: `Lettres de soutien : ${count}, dont la vôtre.`,
-      en: `Letters of support: ${count}, including yours.`,
+      fr: `Voici la page publique de votre candidature : avec Nivosphère, elle a ${count} lettres de soutien.`,
+      en: `This is your application’s public page: with Nivosphère, it has ${count} letters of support.`,
     }),
-    declined: {
-      fr: 'Vous avez refusé de signer. Pour continuer, l’équipe vous envoie une nouvelle demande.',
-      en: 'You declined to sign. To go on, the team sends you a new request.',
-    },
   },
   vote: {
-    button: { fr: 'Voter au conseil', en: 'Vote in the council' },
-    role: { fr: 'Vous siégez au conseil, place 7.', en: 'You are the councillor in seat 7.' },
-    prepares: {
-      fr: 'l’équipe envoie sa note, le secrétariat fait l’appel, la présidence ouvre le vote.',
-      en: 'the team sends its note, the clerk takes attendance, the president opens the vote.',
-    },
-    instruction: {
-      fr: 'La délibération soutient la candidature, finance son équipe et lui prête un bâtiment. Votez comme vous voulez.',
-      en: 'The resolution, written in French, backs the application, funds its team and lends it a building. Vote as you like.',
-    },
-    outcome: ([yes, no, abstentions]) =>
-      abstentions === undefined
+    button: { fr: 'Faire voter le conseil', en: 'Have the council vote' },
+    see: { fr: 'Voir le vote', en: 'See the vote' },
+    outcome: ([yes, no]) =>
+      no === undefined
         ? { fr: 'Votre vote est enregistré.', en: 'Your vote is recorded.' }
         : {
-            fr: `Le conseil soutient la candidature. Pour : ${yes}, contre : ${no}, abstentions : ${abstentions}.`,
-            en: `The council backs the application. For: ${yes}, against: ${no}, abstentions: ${abstentions}.`,
+            fr: `Voici le vote du conseil, siège par siège : il vous soutient par ${yes} voix contre ${no}.`,
+            en: `This is the council’s vote, seat by seat: it backs you by ${yes} votes to ${no}.`,
           },
   },
   filing: {
     button: { fr: 'Déposer le dossier', en: 'Submit the application' },
-    role: lead,
-    prepares: {
-      fr: 'les autres élus votent, le secrétariat publie la délibération, qui rejoint le dossier.',
-      en: 'the other councillors vote, and the clerk publishes the resolution, which joins the application.',
+    instruction: {
+      fr: 'Le vote a rejoint le dossier : cochez l’attestation, puis déposez.',
+      en: 'The vote has joined the application: tick the declaration, then submit.',
     },
-    instruction: { fr: 'Cochez l’attestation, puis déposez.', en: 'Tick the declaration, then submit.' },
+    see: { fr: 'Voir le dossier déposé', en: 'See what was submitted' },
     outcome: () => ({
-      fr: 'Le dossier est déposé : cette version ne changera plus.',
-      en: 'The application is submitted, and this version can no longer change.',
+      fr: 'Voici le dossier déposé : cette version ne changera plus.',
+      en: 'This is the submitted application, and this version can no longer change.',
     }),
   },
   score: {
-    button: { fr: 'Noter le dossier', en: 'Score the application' },
-    role: { fr: 'Vous êtes l’expert.', en: 'You are the expert.' },
-    prepares: {
-      fr: 'la direction du programme déclare le dossier complet et vous le confie ; votre avis est rédigé.',
-      en: 'the office finds the application complete and assigns it to you; your review is drafted.',
-    },
-    instruction: {
-      fr: 'Notez le premier critère, puis rendez votre avis.',
-      en: 'Score the first criterion, then submit your review.',
-    },
+    button: { fr: 'Faire examiner le dossier', en: 'Have the application examined' },
+    see: { fr: 'Voir l’examen', en: 'See the examination' },
     outcome: ([average = 0]) => ({
       fr: `Le dossier obtient ${formatNumber(average, 'fr')} sur 5 en moyenne.`,
       en: `The application scores ${formatNumber(average, 'en')} out of 5 on average.`,
     }),
-    declined: {
-      fr: 'Vous ne notez pas le dossier : le comité se prononce sans note.',
-      en: 'You are not scoring the application, so the committee goes on without a score.',
-    },
   },
   decision: {
-    button: { fr: 'Attribuer le label', en: 'Grant the label' },
-    role: { fr: 'Vous décidez pour le ministère.', en: 'You decide for the ministry.' },
-    prepares: {
-      fr: 'le comité rend un avis favorable, la direction du programme rédige la décision.',
-      en: 'the committee gives a favourable opinion, and the office drafts the decision.',
-    },
-    instruction: { fr: 'Signez la décision.', en: 'Sign the decision.' },
-    outcome: () => ({ fr: 'Grenoble a le label.', en: 'Grenoble has the label.' }),
-    declined: {
-      fr: 'Vous avez demandé une modification. Dans l’exemple, personne ne réécrit le projet : pour continuer, la direction du programme vous présente le même.',
-      en: 'You asked for a change. Nobody in the example rewrites the draft: to go on, the office sends you the same one again.',
-    },
+    button: { fr: 'Faire signer le ministère', en: 'Have the ministry sign' },
+    see: { fr: 'Voir le label', en: 'See the label' },
+    outcome: () => ({
+      fr: 'Voici votre label : le comité l’a proposé, et le ministère a signé.',
+      en: 'This is your label: the committee recommended it, and the ministry signed.',
+    }),
   },
   payment: {
-    button: { fr: 'Payer la subvention', en: 'Pay the grant' },
-    role: { fr: 'Vous tenez les comptes du fonds.', en: 'You keep the fund’s accounts.' },
-    prepares: {
-      fr: 'l’équipe publie ses engagements, obtient une subvention pour Tokyo et signe sa convention ; le virement est approuvé.',
-      en: 'the team publishes its commitments, wins a grant for Tokyo and signs its agreement; the transfer is approved.',
-    },
-    instruction: {
-      fr: 'Inventez une référence bancaire, puis confirmez.',
-      en: 'Make up a bank reference, then confirm.',
-    },
+    button: { fr: 'Recevoir la subvention', en: 'Get the grant' },
+    see: { fr: 'Voir le fonds', en: 'See the fund' },
     outcome: ([cents = 0]) => ({
-      fr: `${formatAmount(BigInt(cents), 'fr')} sont payés. Une page publique montre le vote, le label et l’argent.`,
-      en: `${formatAmount(BigInt(cents), 'en')} is paid. One public page shows the vote, the label and the money.`,
+      fr: `Voici la page publique du fonds, qui vient de vous verser ${formatAmount(BigInt(cents), 'fr')} pour un salon à Tokyo.`,
+      en: `This is the public page of the fund, which has just paid you ${formatAmount(BigInt(cents), 'en')} for a show in Tokyo.`,
     }),
-    declined: {
-      fr: 'L’ordre de paiement est annulé. Pour continuer, le fonds en prépare un autre.',
-      en: 'The payment order is cancelled. To go on, the fund prepares another.',
-    },
   },
   abroad: {
     button: { fr: 'Emmener les champions à Tokyo', en: 'Take the champions to Tokyo' },
-    role: lead,
-    prepares: null,
     instruction: {
-      fr: 'Seuls les champions qui ne sont pas encore dans la délégation sont proposés. Cochez-les, puis ajoutez-les.',
-      en: 'Only champions who are not yet in the delegation are listed. Tick them, then add them.',
+      fr: 'Ces champions ne sont pas encore dans la délégation : cochez-les, puis ajoutez-les.',
+      en: 'These champions are not in the delegation yet: tick them, then add them.',
     },
+    see: { fr: 'Voir la délégation', en: 'See the delegation' },
     outcome: ([count]) => ({
-      fr: `${count} entreprises vont à Tokyo, dont tous vos champions.`,
-      en: `${count} companies are going to Tokyo, including all your champions.`,
+      fr: `Voici votre délégation à Tokyo, avec ses ${count} entreprises : le parcours est terminé.`,
+      en: `This is your delegation to Tokyo, with its ${count} companies: the story is complete.`,
     }),
   },
 };

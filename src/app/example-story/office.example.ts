@@ -13,20 +13,21 @@ import { type Candidature, findCandidature } from '#label/candidatures/queries.t
 import { recordOutsideAdvice } from '#label/committee/advice.actions.ts';
 import { labelSessions } from '#label/committee/meeting.page.ts';
 import { proposeCandidature } from '#label/committee/proposal.actions.ts';
+import { keepAct } from '#label/decisions/document.page.ts';
 import { writeDecision } from '#label/decisions/draft.actions.ts';
-import { awaitedMail } from '#label/decisions/mail.messages.ts';
+import { decisionPlace, signerNotice } from '#label/decisions/mail-link.page.ts';
 import { findDecisionFile } from '#label/decisions/queries.ts';
 import { signDecision } from '#label/decisions/signing.actions.ts';
 import { acceptCompleteness } from '#label/examination/completeness.actions.ts';
 import { sessionSubject } from '#label/jury/session-slug.rules.ts';
 import { placeDossier } from '#label/jury/sessions.actions.ts';
-import { saveReview } from '#label/scoring/review.actions.ts';
+import { giveReview, saveReview } from '#label/scoring/review.actions.ts';
 import type { Review } from '#label/scoring/reviews.queries.ts';
 import { opinionWords } from './messages.ts';
 import { decisionReasons, opinionText } from './opinion.rules.ts';
 import { accepted, actingAs, freshKey, readStoryContent, required } from './players.example.ts';
 import { averageScore, isExpertRecused, storyReviews } from './progress.queries.ts';
-import { applicationId, juryMeeting, scoreScale, applicationSlug as slug } from './rules.ts';
+import { applicationId, juryMeeting, type Player, scoreScale, applicationSlug as slug } from './rules.ts';
 
 const expertId = exampleId('person/expert');
 
@@ -109,7 +110,7 @@ async function recordOpinion(visit: Visit): Promise<void> {
 }
 
 export async function draftDecision(visit: Visit): Promise<null> {
-  const { state, title } = await readApplication(visit);
+  const { state } = await readApplication(visit);
   if (state !== 'advised') await recordOpinion(visit);
   const { ctx, viewer } = await actingAs(visit, 'programme-office');
   const { draft } = required(await findDecisionFile(ctx, slug), 'NOT_FOUND');
@@ -125,16 +126,33 @@ export async function draftDecision(visit: Visit): Promise<null> {
     recommendations: [],
     until: null,
   } as const;
-  const { version } = await accepted(
-    writeDecision(ctx, viewer, { slug, seen: draft?.texts.length ?? 0, text }),
-  );
-  const address = `/decisions/${slug}`;
-  const link = { fr: visit.site.publicUrl + address, en: `${visit.site.publicUrl}/en${address}` };
-  const place = { title, link };
-  const next = { mail: awaitedMail(place), sentTo: new Set<string>() };
-  const approval = { slug, version, answer: 'approved', comment: '', place, next } as const;
-  const issueAct = (): Promise<never> =>
-    Promise.reject(new Error('The authority signs last, not the office'));
-  await accepted(signDecision(ctx, viewer, approval, issueAct));
+  await accepted(writeDecision(ctx, viewer, { slug, seen: draft?.texts.length ?? 0, text }));
+  await approveDraft(visit, 'programme-office');
   return null;
+}
+
+async function approveDraft(visit: Visit, player: Player): Promise<void> {
+  const signer = { ...visit, ...(await actingAs(visit, player)) };
+  const candidature = await readApplication(visit);
+  const { texts } = required((await findDecisionFile(signer.ctx, slug))?.draft, 'NOT_FOUND');
+  const notice = { place: decisionPlace(visit, candidature), next: signerNotice(visit, candidature) };
+  const approval = { slug, version: texts.length, answer: 'approved', comment: '', ...notice } as const;
+  await accepted(signDecision(signer.ctx, signer.viewer, approval, keepAct(signer)));
+}
+
+export function grantLabel(visit: Visit): Promise<void> {
+  return approveDraft(visit, 'deciding-authority');
+}
+
+/** A score that the expert already saved is kept. */
+export async function scoreAndGrantLabel(visit: Visit): Promise<void> {
+  const { ctx, viewer } = await actingAs(visit, 'expert');
+  const review = required(await expertsReview(visit), 'NOT_FOUND');
+  const unscored = review.lines.filter(({ stance, score }) => stance === 'score' && score === null);
+  const scored = unscored.map((line) => ({ ...line, score: keptScore(4, scoreScale) }));
+  const { lines: seen } = await accepted(saveReview(ctx, viewer, review.assignmentId, scored));
+  const criteria = review.lines.map(({ criterion }) => criterion);
+  await accepted(giveReview(ctx, viewer, review.assignmentId, { criteria, seen }));
+  await draftDecision(visit);
+  await grantLabel(visit);
 }

@@ -5,9 +5,9 @@ import { closingCookie, openingCookie, sessionCookieName } from '#people/core/se
 import { enterAs } from '#people/sign-in/demo.actions.ts';
 import { leaveSession } from '#people/sign-in/session.actions.ts';
 import { finishVote, openVote } from './council.example.ts';
-import { preparePayment } from './grant.example.ts';
+import { payGrant, preparePayment } from './grant.example.ts';
 import { actionWords, storyWords } from './messages.ts';
-import { draftDecision, draftReview } from './office.example.ts';
+import { draftDecision, draftReview, grantLabel, scoreAndGrantLabel } from './office.example.ts';
 import { accepted, type Preparation, PreparationRefused } from './players.example.ts';
 import { readProgress } from './progress.queries.ts';
 import {
@@ -18,9 +18,10 @@ import {
   type Player,
   type StoryAction,
   storyPath,
+  tablePath,
 } from './rules.ts';
 import { storyPage } from './steps.page.tsx';
-import { orderAnswers, prepareRanking, requestLetter } from './team.example.ts';
+import { orderAnswers, prepareRanking, requestLetter, signAsSupporter } from './team.example.ts';
 
 const preparations: Readonly<Record<ActionKey, Preparation | null>> = {
   champions: prepareRanking,
@@ -34,10 +35,25 @@ const preparations: Readonly<Record<ActionKey, Preparation | null>> = {
   abroad: null,
 };
 
-/** POST /parcours: prepares the action named by `step`, enters its role and opens its form. One that is done opens its result. */
+/** What finishes each prepared form that is not the team's, in the name of its own role. */
+const completions: Readonly<
+  Partial<Record<ActionKey, (visit: Visit, formPath: string) => Promise<unknown>>>
+> = {
+  support: signAsSupporter,
+  vote: finishVote,
+  score: scoreAndGrantLabel,
+  decision: grantLabel,
+  payment: payGrant,
+};
+
+/**
+ * POST /parcours: prepares the action named by `step`, enters its role and opens its form. One that is done opens its result.
+ * `open=table` opens the table instead. `open=result` finishes another role's form, and shows a public result signed out.
+ */
 export const postStory: Screen = async (visit) => {
   if (!visit.site.demo) throw new Stop('NOT_FOUND');
-  const asked = (await visit.form()).text('step');
+  const form = await visit.form();
+  const [asked, opens] = [form.text('step'), form.text('open')];
   const action = actions.find(({ key }) => key === asked);
   const progress = await readProgress(visit.ctx);
   if (!action || !progress) return redirect(visit, storyPath);
@@ -45,11 +61,11 @@ export const postStory: Screen = async (visit) => {
   const next = nextAction(progress);
   try {
     if (outcome && outcome !== 'skipped')
-      return outcome.reader
-        ? await openAs(visit, outcome.reader, outcome.path)
+      return outcome.reader || opens === 'result'
+        ? await openAs(visit, outcome.reader ?? null, outcome.path)
         : redirect(visit, outcome.path);
     if (outcome || !next) return redirect(visit, storyPath);
-    if (action === next) return await play(visit, action);
+    if (action === next) return await play(visit, action, opens);
   } catch (error) {
     if (!(error instanceof PreparationRefused || error instanceof Stop)) throw error;
     const codes = error instanceof Stop ? error.reason : error.message;
@@ -59,13 +75,19 @@ export const postStory: Screen = async (visit) => {
   return storyPage(visit, { kind: 'warning', role: 'alert', text });
 };
 
-async function play(visit: Visit, action: StoryAction): Promise<Response> {
+async function play(visit: Visit, action: StoryAction, opens: string): Promise<Response> {
   const ownPath = await preparations[action.key]?.(visit);
   const progress = await readProgress(visit.ctx);
   const path = ownPath ?? progress?.states[action.key].formPath;
   // Counting the ballots may have shown that the council said no.
   if (!progress || !path || nextAction(progress) !== action) return redirect(visit, storyPath);
-  return openAs(visit, action.player, path);
+  const complete = opens === 'result' && completions[action.key];
+  if (!complete) return openAs(visit, action.player, opens === 'table' ? tablePath : path);
+  await complete(visit, path);
+  const outcome = (await readProgress(visit.ctx))?.states[action.key === 'score' ? 'decision' : action.key]
+    .outcome;
+  if (!outcome || outcome === 'skipped') return redirect(visit, storyPath);
+  return openAs(visit, outcome.reader ?? null, outcome.path);
 }
 
 /** Null signs out. */

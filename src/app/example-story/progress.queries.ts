@@ -1,6 +1,5 @@
 // Progress is read from the records and never stored, so an action counts wherever it was done.
 import { sql } from 'kysely';
-import { cohortPath } from '#champions/core/cohort.rules.ts';
 import { publicationPath } from '#champions/core/paths.rules.ts';
 import { findCohort, listCohorts } from '#champions/public.ts';
 import { type CitedDeliberation, citedDeliberations } from '#council/public.ts';
@@ -28,12 +27,12 @@ import {
   applicationPath,
   applicationSlug,
   applicationSubject,
+  fundPath,
   grantId,
   juryMeeting,
   type Progress,
   rankingId,
   scoreScale,
-  supporterName,
   tradeShowSlug,
 } from './rules.ts';
 
@@ -87,8 +86,9 @@ async function loadProgress(ctx: Ctx): Promise<Progress> {
     one.outcome === null && filed > 0 ? { ...one, outcome: 'skipped' } : one;
   const states: Progress['states'] = {
     champions: {
-      outcome: cohort && { numbers: [cohort.members.length], path: cohortPath(cohort) },
+      outcome: cohort && { numbers: [cohort.members.length], path: '/champions' },
       formPath: publicationPath({ id: rankingId }),
+      anchor: 'f-titleFr',
     },
     dossier: beforeFiling(await dossierState(ctx)),
     support: beforeFiling(await supportState(ctx)),
@@ -99,6 +99,7 @@ async function loadProgress(ctx: Ctx): Promise<Progress> {
           ? { numbers: [], path: `${applicationPath}/depots/${filed}`, reader: 'territory-lead' }
           : null,
       formPath: `${applicationPath}/depot`,
+      anchor: 'f-attests',
     },
     score: await scoreState(ctx, examined.includes(state)),
     decision: await decisionState(ctx, labelled.includes(state)),
@@ -132,18 +133,17 @@ async function dossierState(ctx: Ctx): Promise<ActionState> {
       ? { numbers: [], path: `${applicationPath}/dossier/lecture`, reader: 'territory-lead' }
       : null,
     formPath: `${applicationPath}/dossier/questions/directeur`,
+    anchor: 'f-text',
   };
 }
 
 async function supportState(ctx: Ctx): Promise<ActionState> {
   const letters = await teamLetters(ctx, applicationId);
   const signed = letters.filter(({ state }) => state === 'signed').length;
-  const own = letters.filter(({ structureName }) => structureName === supporterName);
   const everSigned = letters.filter(({ version }) => version > 0).length;
   return {
     outcome: everSigned > firstSupporters ? { numbers: [signed], path: applicationPath } : null,
     formPath: '/lettres/',
-    isDeclined: own.length > 0 && own.every(({ state }) => state === 'declined' || state === 'revoked'),
   };
 }
 
@@ -219,9 +219,10 @@ async function scoreState(ctx: Ctx, isExamined: boolean): Promise<ActionState> {
   const own = reviews.find(({ expertId }) => expertId === exampleId('person/expert'));
   const formPath = own ? `/expertise/${own.assignmentId}` : null;
   const average = averageScore(reviews);
-  if (average === null && (own?.state === 'given' || (await isExpertRecused(ctx))))
-    return { outcome: { numbers: [], path: '/expertise', reader: 'expert', isDeclined: true }, formPath };
-  if (average === null) return { outcome: isExamined ? 'skipped' : null, formPath };
+  if (average === null) {
+    const isOver = isExamined || own?.state === 'given' || (await isExpertRecused(ctx));
+    return { outcome: isOver ? 'skipped' : null, formPath };
+  }
   const page = isExamined
     ? ({ path: `/decisions/${applicationSlug}`, reader: 'deciding-authority' } as const)
     : ({ path: formPath ?? '/expertise', reader: 'expert' } as const);
@@ -233,7 +234,6 @@ async function decisionState(ctx: Ctx, isLabelled: boolean): Promise<ActionState
   return {
     outcome: isLabelled ? { numbers: [], path: applicationPath } : null,
     formPath: draft?.state === 'in_approval' ? `/decisions/${applicationSlug}` : null,
-    isDeclined: draft?.state === 'writing' && draft.signatures.at(-1)?.answer === 'requires_modification',
   };
 }
 
@@ -242,9 +242,8 @@ async function paymentState(ctx: Ctx): Promise<ActionState> {
   const paid = orders.find(({ state }) => state === 'paid');
   const order = orders.find(({ state }) => state !== 'voided');
   return {
-    outcome: paid ? { numbers: [Number(paid.cents)], path: `${applicationPath}/fil` } : null,
+    outcome: paid ? { numbers: [Number(paid.cents)], path: fundPath } : null,
     formPath: order ? `/financements/paiements/ordres/${order.id}/confirmation` : null,
-    isDeclined: orders.length > 0 && !order,
   };
 }
 

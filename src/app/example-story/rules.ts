@@ -2,6 +2,8 @@
 import { exampleId } from '#kit/base/ids.ts';
 
 export const storyPath = '/parcours';
+export const tablePath = '/territoire/acteurs';
+export const fundPath = '/financements/enveloppes/attractivite-repetition';
 export const applicationSlug = 'digital-grenoble-repetition';
 export const applicationId = exampleId(`candidature/${applicationSlug}`);
 export const applicationSubject = `label/candidature/${applicationId}`;
@@ -33,29 +35,17 @@ export const actions = [
   { key: 'champions', step: 1, player: 'territory-lead' },
   { key: 'dossier', step: 2, player: 'territory-lead' },
   { key: 'support', step: 3, player: null },
-  { key: 'vote', step: 4, player: 'council-member-7' },
-  { key: 'filing', step: 5, player: 'territory-lead' },
-  { key: 'score', step: 5, player: 'expert' },
-  { key: 'decision', step: 5, player: 'deciding-authority' },
-  { key: 'payment', step: 6, player: 'operator' },
+  { key: 'vote', step: 3, player: 'council-member-7' },
+  { key: 'filing', step: 4, player: 'territory-lead' },
+  { key: 'score', step: 4, player: 'expert' },
+  { key: 'decision', step: 4, player: 'deciding-authority' },
+  { key: 'payment', step: 5, player: 'operator' },
   { key: 'abroad', step: 6, player: 'territory-lead' },
 ] as const satisfies readonly { key: string; step: number; player: Player | null }[];
 
 export type StoryAction = (typeof actions)[number];
 export type ActionKey = StoryAction['key'];
 export const stepCount = 6;
-
-/** The id of each form's first field or heading. That of `abroad` depends on the champions. */
-export const formAnchors: Readonly<Partial<Record<ActionKey, string>>> = {
-  champions: 'f-titleFr',
-  dossier: 'f-text',
-  support: 'f-name',
-  vote: 'choice-for',
-  filing: 'f-attests',
-  score: 'notes',
-  decision: 'sign',
-  payment: 'f-bankReference',
-};
 
 /** What an action changed. */
 export interface Outcome {
@@ -64,8 +54,6 @@ export interface Outcome {
   readonly path: string;
   /** Who may open that page, unless it is public. */
   readonly reader?: Player;
-  /** The visitor chose not to take part, and the story goes on without them. */
-  readonly isDeclined?: boolean;
 }
 
 export interface ActionState {
@@ -73,9 +61,8 @@ export interface ActionState {
   readonly outcome: Outcome | 'skipped' | null;
   /** The page where it is done, or how its address starts. Null until it is prepared. */
   readonly formPath: string | null;
+  /** The id of the form's first field, if the visitor fills it in. */
   readonly anchor?: string;
-  /** The visitor said no, which closed the form. The action's button prepares it again. */
-  readonly isDeclined?: boolean;
 }
 
 export interface Progress {

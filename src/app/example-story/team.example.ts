@@ -7,6 +7,7 @@ import { exampleId } from '#kit/base/ids.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { submitted } from '#kit/fields/submitted.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { findCandidature } from '#label/candidatures/queries.ts';
 import { saveAnswer } from '#label/dossier/answers/actions.ts';
 import { findAnswer } from '#label/dossier/draft.queries.ts';
 import { bothLanguages, readDossierContent } from '#label/example/dossier.example.ts';
@@ -14,7 +15,9 @@ import { publishEngagements } from '#label/follow-up/actions.ts';
 import { saveMission } from '#label/follow-up/mission/actions.ts';
 import { readLocalTeam } from '#label/follow-up/mission/queries.ts';
 import { inviteLetter, remindLetter } from '#label/letters/invitation.actions.ts';
+import { readModel } from '#label/letters/model/queries.ts';
 import { teamLetters } from '#label/letters/requests/queries.ts';
+import { signLetter } from '#label/letters/signing.actions.ts';
 import { findOrganisation } from '#people/public.ts';
 import { leaderTitle } from './messages.ts';
 import { accepted, actingAs, freshKey, readStoryContent, required } from './players.example.ts';
@@ -86,6 +89,17 @@ export async function requestLetter(visit: Visit): Promise<string> {
     ? await accepted(remindLetter(ctx, viewer, { ...request, invitationId: earlier.invitationId }))
     : await accepted(inviteLetter(ctx, viewer, { ...request, ...supporter }));
   return `/lettres/${secret}`;
+}
+
+/** The journal's author is the personal link, as when its holder signs. */
+export async function signAsSupporter(visit: Visit, linkPath: string): Promise<void> {
+  const { ctx, lang } = visit;
+  const model = await readModel(ctx, required(await findCandidature(ctx, applicationSlug), 'NOT_FOUND'));
+  const signatory = { signatoryName: 'Maëlle Exemple (fictive)', capacity: leaderTitle[lang] };
+  const text = { body: model.body[lang], promise: null, publication: 'published' } as const;
+  const draft = { structureName: supporterName, ...signatory, ...text };
+  const signing = { draft, basedOn: 0, lang, isListed: true, once: freshKey(visit) };
+  await accepted(signLetter(ctx, linkPath.replace('/lettres/', ''), signing));
 }
 
 /** Publishes the pledges, and gives the local team's page its leader and its building. */

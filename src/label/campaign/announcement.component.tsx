@@ -32,6 +32,7 @@ interface Props {
   readonly visit: Visit;
   readonly shown: ShownPage;
   readonly isPreview?: boolean;
+  readonly isLabelled?: boolean | undefined;
 }
 
 export function AnnouncementPage(props: Props): VNode {
@@ -112,7 +113,12 @@ function Hero(props: Props): VNode {
       <div>
         <p class="campaign-kicker">{w.kicker(content.call[lang])}</p>
         <Title>{content.title[lang]}</Title>
-        {hashtag && <p class="campaign-hashtag">#{hashtag}</p>}
+        {props.isLabelled && (
+          <p class="campaign-hashtag" data-labelled>
+            {w.labelled}
+          </p>
+        )}
+        {hashtag && <p class={props.isLabelled ? undefined : 'campaign-hashtag'}>#{hashtag}</p>}
         <p class="campaign-pitch" lang={langOf(pitch, lang)}>
           {textIn(pitch, lang)}
         </p>

@@ -64,6 +64,7 @@ export const campaignWords = {
   unpublish: { fr: 'Dépublier la page', en: 'Unpublish the page' },
   view: { fr: 'Voir la page publique', en: 'View the public page' },
   publicModel: { fr: 'Modèle de lettre proposé aux visiteurs', en: 'Model letter offered to visitors' },
+  labelled: { fr: 'Label obtenu', en: 'Label granted' },
   kicker: { fr: (call: string) => `Candidature · ${call}`, en: (call: string) => `Application · ${call}` },
   carrier: { fr: (name: string) => `Portée par ${name}`, en: (name: string) => `Led by ${name}` },
   figures: { fr: 'Chiffres clés', en: 'Key figures' },

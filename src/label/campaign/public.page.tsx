@@ -23,6 +23,7 @@ export async function announcedAt({ ctx, params }: Visit): Promise<Announced | u
 interface Procedure {
   readonly actions?: readonly PageAction[] | undefined;
   readonly body: ComponentChildren;
+  readonly isLabelled?: boolean;
 }
 
 export async function announcedPage(
@@ -45,7 +46,11 @@ export async function announcedPage(
       <>
         <Actions visit={visit} shown={shownActions(visit, actions)} folded={[]} />
         {standing === 'rehearsal' && <Notice kind="warning" text={labelWords.rehearsal[lang]} />}
-        <AnnouncementPage visit={visit} shown={await readShownPage(visit.ctx, announced)} />
+        <AnnouncementPage
+          visit={visit}
+          shown={await readShownPage(visit.ctx, announced)}
+          isLabelled={procedure?.isLabelled}
+        />
         {procedure?.body}
       </>
     ),

@@ -37,6 +37,7 @@ import {
   publicEyes,
 } from '../candidatures/queries.ts';
 import { mayAskRenewal } from '../candidatures/renewal.rules.ts';
+import { withValidity } from '../candidatures/shown-state.rules.ts';
 import {
   ExpectedLine,
   StandingBadge,
@@ -250,7 +251,9 @@ export const showCandidature: Screen = async (visit) => {
     const known = await findKnownCandidature(visit.ctx, eyesOf(visit.viewer), announced.slug);
     if (!known || known.isExternal) return announcedPage(visit, announced);
     const { actions, body } = await recordPage(visit, known, true);
-    if (publicStates.includes(known.state)) return announcedPage(visit, announced, { actions, body });
+    const isLabelled = withValidity(known, visit.ctx.now()).isInForce;
+    if (publicStates.includes(known.state))
+      return announcedPage(visit, announced, { actions, body, isLabelled });
     const votes = await citedDeliberations(visit.ctx, `label/candidature/${known.id}`);
     const council = votes.length > 0 && <CouncilSupport visit={visit} deliberations={votes} />;
     return announcedPage(visit, announced, { actions, body: council });
