@@ -47,6 +47,10 @@ export function isFictitiousName(name: string): boolean {
   return fictitiousMark.test(name);
 }
 
+export function withoutFictitiousMark(name: string): string {
+  return name.replace(fictitiousMark, '');
+}
+
 /** `facts` must hold no confidential one. A search also finds it by `otherWords`: its former names, its public tags. */
 export function championOf(
   actor: Actor,

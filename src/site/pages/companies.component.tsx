@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { listCohorts, readShowcase } from '#champions/public.ts';
+import { isFictitiousName, listCohorts, readShowcase, withoutFictitiousMark } from '#champions/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -64,9 +64,20 @@ export async function champions(visit: Visit): Promise<Highlight | null> {
     const shown = members
       .toSorted((a, b) => Number(!a.logo) - Number(!b.logo) || raised(b) - raised(a))
       .slice(0, companiesShown);
+    const isInvented = shown.every(({ actor }) => isFictitiousName(actor.name));
+    const unmarked = shown.map((one) => ({
+      ...one,
+      actor: { ...one.actor, name: withoutFictitiousMark(one.actor.name) },
+    }));
+    const cards = await companyCards({ visit, companies: isInvented ? unmarked : shown, first: 'round' });
     return {
       title: w.champions,
-      body: await companyCards({ visit, companies: shown, first: 'round' }),
+      body: (
+        <>
+          {isInvented && <p data-fictitious>{w.invented}</p>}
+          {cards}
+        </>
+      ),
       more: { path: '/champions', label: w.allChampions },
     };
   }

@@ -26,18 +26,11 @@ story(
     await publishEvent(await world.enter('mandate/territory-lead'), {});
     const visitor = world.visitor();
     const home = await visitor.get('/en');
-    assert.deepEqual(kindsOn(home), [
-      'champions',
-      'totals',
-      'calls',
-      'map',
-      'rounds',
-      'events',
-      'posts',
-      'join',
-    ]);
+    assert.deepEqual(kindsOn(home), ['champions', 'totals', 'calls', 'map', 'events', 'posts', 'join']);
     assert.equal(home.root.querySelector('[data-kind=events] li a')?.getAttribute('lang'), 'fr');
     assert.ok(home.root.querySelector('[data-kind=champions] img.logo'));
+    assert.ok(home.root.querySelector('[data-kind=champions] [data-fictitious]'));
+    assert.doesNotMatch(home.root.querySelector('[data-kind=champions] ul')?.text ?? 'fictive', /ficti/);
     for (const path of [
       '/programme',
       '/territoire',
