@@ -247,7 +247,7 @@ async function heldSitting(as: Site): Promise<SeenPage[]> {
 /** A second rehearsal adopts the minutes that an earlier stage settled. Unsigned, they can still be corrected. */
 async function adoptedMinutes(as: Site): Promise<SeenPage[]> {
   const { secretariat: clerk, base } = await rehearsal(as.world);
-  const desk = await clerk.submit(await clerk.get('/conseil/seances'), 'Lancer une nouvelle répétition');
+  const desk = await clerk.submit(await clerk.get('/conseil/seances'), 'Lancer une nouvelle séance d’essai');
   const [, adopting = ''] = /seances\/([^/]+)/.exec(desk.path) ?? [];
   const next = await rehearsal(as.world, adopting);
   await next.arrive(1, 63);
@@ -302,7 +302,7 @@ async function beforeJury(as: Site): Promise<SeenPage[]> {
   await place(office, dossierSlug(1));
   await seat(as.world, office, 1, 2);
   await entrust(office);
-  const review = linkTo(await expert.get('/expertise'), 'Digital Grenoble, répétition');
+  const review = linkTo(await expert.get('/expertise'), 'Digital Grenoble (essai)');
   return [await expert.get(review), await office.get(`${session}/avis/${dossierSlug(1)}`)];
 }
 

@@ -225,7 +225,7 @@ Commandes
   label assign     répartit des dossiers entre des experts : un document JSON entré, un sorti
   label calibrate  cale les notes d'un jury, à côté des notes brutes : un document JSON entré, un sorti
   funding export   écrit les financements sur la sortie standard : --format scdl-subventions|360giving|iati|fec
-      --books real|rehearsal  comptes réels ou de répétition (les réels, sauf s'il n'y a qu'une répétition)
+      --books real|rehearsal  comptes réels ou d'essai (les réels, sauf s'il n'y a qu'un essai)
       --year AAAA  les attributions décidées cette année-là ; pour fec, ses écritures
       --all        pour scdl-subventions, aussi les subventions sous le seuil
 
@@ -299,7 +299,7 @@ Commands
   label assign     gives dossiers to experts: one JSON document in, one out
   label calibrate  calibrates a jury's scores, beside the raw ones: one JSON document in, one out
   funding export   writes the funding to standard output: --format scdl-subventions|360giving|iati|fec
-      --books real|rehearsal  which books (the real ones, unless a rehearsal is all there is)
+      --books real|rehearsal  which books (the real ones, unless there are only test ones)
       --year YYYY  the awards decided that year; for fec, its entries
       --all        for scdl-subventions, the grants under the threshold too
 

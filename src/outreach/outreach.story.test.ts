@@ -98,7 +98,7 @@ story('a manager writes what their envelope funds, and the ledger counts its lau
     manager.post('/international/nouveau-concours', { nameFr, nameEn: 'Prize', tie });
   assert.equal((await open('Prix', 'real')).status, 422);
   const { text, path } = await open('Prix', id);
-  assert.match(text, /Répétition.*dossier. non connu.*1 projet Grand livre.*6 000 € ?5 000 €/);
+  assert.match(text, /Essai.*dossier. non connu.*1 projet Grand livre.*6 000 € ?5 000 €/);
   assert.match((await open('Autre', id)).text, /finance déjà/);
   const count = (stage: string) =>
     manager.post(`${path}/decompte`, { ...told, stage, unit: 'project', value: '2' });

@@ -114,7 +114,7 @@ test('an envelope is opened, a call published, an application examined, voted on
     'Nom, en français': 'Fonds 2027',
     'Nom, en anglais': 'Fund 2027',
     Axe: ['Accélération'],
-    Gestionnaire: ['Fonds d’accélération (répétition)'],
+    Gestionnaire: ['Fonds d’accélération (essai)'],
     Montant: '2 000 000 $',
     Acte: 'Convention n° 2',
     Financeur: 'Financeur 1 (fictif)',

@@ -126,7 +126,7 @@ test('a sitting is opened, an item put to the vote, a ballot cast and the result
 
 async function toTheSitting({ walker, keys }: { walker: Walker; keys: Keyboard }, desk: string) {
   await keys.enters('link', /^Séances( \d|$)/);
-  await keys.enters('link', 'Séance de répétition (sièges fictifs)');
+  await keys.enters('link', 'Séance d’essai (sièges fictifs)');
   await keys.enters('link', desk);
   await walker.page.waitForURL(/\/(bureau|secretariat|ma-place)$/);
 }

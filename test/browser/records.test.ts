@@ -49,7 +49,7 @@ async function playSittings(): Promise<void> {
     'Teneur des discussions': 'Le rapporteur présente le projet.\n\nPersonne ne s’y oppose.',
   });
   await secretariat.submit(await secretariat.get(`${base}/proces-verbal`), 'Arrêter le projet');
-  await secretariat.submit(await secretariat.get('/conseil/seances'), 'Lancer une nouvelle répétition');
+  await secretariat.submit(await secretariat.get('/conseil/seances'), 'Lancer une nouvelle séance d’essai');
   const next = await rehearsal(world, 'repetition-2');
   await next.arrive(1, 63);
   await next.press('Ouvrir la séance');

@@ -7,7 +7,7 @@ import { type Street, type Walker, wordsOf } from './walk.ts';
 /** The rehearsal sitting, which everybody may play. */
 export const sitting = '/conseil/seances/repetition';
 const unanimous = "Adopté à l'unanimité moins deux abstentions.";
-const title = 'Soutien à la candidature Digital Grenoble (répétition)';
+const title = 'Soutien à la candidature Digital Grenoble (essai)';
 
 /** The secretariat notes who is there: 62 of 124 are too few, and the item says why it stays closed. */
 export async function quorumIsMissing(street: Street): Promise<void> {
@@ -20,7 +20,7 @@ export async function quorumIsMissing(street: Street): Promise<void> {
 
   const president = await street.as('Siège 1 (fictif)');
   await president.follows(/^Séances( \d|$)/);
-  await president.follows('Séance de répétition (sièges fictifs)');
+  await president.follows('Séance d’essai (sièges fictifs)');
   await president.follows('Bureau du président');
   await president.heading('Bureau du président');
   const closed = president.page.getByRole('button', { name: 'Ouvrir le point 2' });
@@ -129,11 +129,11 @@ export async function deliberationIsRead(street: Street): Promise<void> {
   assert.match(extract.type, /^application\/pdf/);
   assert.match(extract.text, /^%PDF-/);
   await citizen.reads('le SIRET de l’assemblée n’est pas connu');
-  const scdl = await citizen.fetches('Répétitions au format SCDL (CSV)');
+  const scdl = await citizen.fetches('Délibérations d’essai au format SCDL (CSV)');
   assert.match(scdl.type, /^text\/csv/);
   assert.match(scdl.text, /^\W?COLL_NOM,COLL_SIRET,DELIB_ID/);
   await citizen.follows('Voir la candidature');
-  await citizen.heading('Digital Grenoble, répétition');
+  await citizen.heading('Digital Grenoble (essai)');
   await citizen.heading('Le soutien du conseil');
   await citizen.page.getByRole('link', { name: title }).waitFor();
 }

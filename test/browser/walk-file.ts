@@ -16,7 +16,7 @@ const act = 'Délibération de l’assemblée qui porte la candidature';
 export async function twoWriteOneFile(street: Street): Promise<void> {
   const editor = await street.as('Contributeur 1 (fictif)');
   await editor.follows(/^Compléter le dossier de candidature/);
-  await editor.heading('Dossier : Digital Grenoble, répétition');
+  await editor.heading('Dossier : Digital Grenoble (essai)');
   await editor.reads('Il manque 14 éléments.');
   await editor.follows(asked);
   await editor.heading(asked);

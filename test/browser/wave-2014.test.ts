@@ -60,7 +60,7 @@ const look: Look = async ({ page }, name) => {
 test('fifteen files are examined, heard and decided: nine labels, one sent back, five refused', async () => {
   const office = await stage.street.as('Chargé de mission 1 (fictif)');
   await office.opens('/instruction');
-  await office.presses('Répéter la vague de 2014');
+  await office.presses('Rejouer la vague de 2014');
   await office.reads('15 dossiers', 'Les quinze dossiers sont déposés.');
   await look(office, 'quinze-dossiers');
 
@@ -116,7 +116,7 @@ test('fifteen files are examined, heard and decided: nine labels, one sent back,
   const anybody = await stage.street.passerBy();
   await anybody.opens('/labels?au=2014-11-12');
   await anybody.reads(/^9 territoires labellisés/, 'Digital Grenoble, 2014');
-  assert.equal(await anybody.page.getByText('(répétition)').count(), 0);
+  assert.equal(await anybody.page.getByText('(essai)').count(), 0);
 });
 
 test('the year after: the totem promised for January opens in August, and the label is confirmed', async () => {

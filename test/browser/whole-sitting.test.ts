@@ -237,7 +237,7 @@ moment(
     await president.unfolds('Mettre fin au huis clos');
     await president.presses('Oui, rouvrir la séance au public');
     await hall.public.reads(/Huis clos accordé/);
-    await screen.heading('Vœu pour un bâtiment commun du numérique (répétition)');
+    await screen.heading('Vœu pour un bâtiment commun du numérique (essai)');
   },
 );
 

@@ -8,7 +8,7 @@ const root = join(import.meta.dirname, '../..');
 const dropped =
   /(?<![\w./#-])(practice (runs?|accounts|assembly|meetings?)|wave|advice|sittings?(?! on the))(?![\w/-]|\.\w)/i;
 const droppedInLabel = /(?<!“)\bjury\b/i;
-const hint = 'Write rehearsal, round, opinion, meeting and, for the label, committee';
+const hint = 'Write test, round, opinion, meeting and, for the label, committee';
 
 /** Issued documents and import headings keep their words. */
 const documentFiles = /(legacy-\w+|print|record|receipt|rules-document)\.messages\.ts$/;

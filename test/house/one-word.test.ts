@@ -46,6 +46,13 @@ const rules: readonly Rule[] = [
     dropped: /(?<![\w/-])(candidature|deliberation)s?(?![\w/-])/i,
     instead: 'application, resolution',
   },
+  {
+    files: /^(?!.*(label\/filing|funding\/(core|calls|exchanges))\/)/,
+    lang: 'fr',
+    dropped: /répétition/i,
+    instead: 'essai',
+  },
+  { files: /./, lang: 'en', dropped: /(?<![\w"|])rehears/i, instead: 'test' },
   { files: /./, lang: 'en', dropped: /\bpromise[ds]\b/i, instead: 'pledge' },
   {
     files: /^(src\/(champions|outreach|proof|site)|docs)/,

@@ -60,7 +60,7 @@ export const fundingOperations: readonly ApiOperation[] = [
       {
         name: 'livres',
         in: 'query',
-        said: { fr: 'Comptes réels ou comptes d’essai', en: 'Real accounts or rehearsal' },
+        said: { fr: 'Comptes réels ou comptes d’essai', en: 'Real or test accounts' },
         shape: z.enum(['reels', 'repetition']),
         example: 'repetition',
       },
@@ -94,7 +94,7 @@ export const fundingOperations: readonly ApiOperation[] = [
       {
         name: 'slug',
         in: 'path',
-        said: { fr: 'Comptes réels ou comptes d’essai', en: 'Real accounts or rehearsal' },
+        said: { fr: 'Comptes réels ou comptes d’essai', en: 'Real or test accounts' },
         shape: z.enum(['360giving', '360giving-repetition']),
         example: '360giving-repetition',
       },

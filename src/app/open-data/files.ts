@@ -75,7 +75,7 @@ export const openDataFiles: readonly OpenDataset[] = [
       noBallot,
       {
         fr: 'les données d’essai, qui figurent dans un fichier séparé',
-        en: 'rehearsals, which have their own file',
+        en: 'tests, which have their own file',
       },
     ],
     subjects: ['council/deliberation', 'council/assembly'],
@@ -84,13 +84,13 @@ export const openDataFiles: readonly OpenDataset[] = [
   {
     address: '/conseil/deliberations-repetition.csv',
     file: 'deliberations-repetition.csv',
-    title: { fr: 'Les délibérations d’essai (SCDL)', en: 'Rehearsal resolutions (SCDL)' },
+    title: { fr: 'Les délibérations d’essai (SCDL)', en: 'Test resolutions (SCDL)' },
     format: 'CSV',
     standard: scdl,
     licence: openLicence,
     holds: {
-      fr: 'Les votes fictifs des séances d’essai, au même format, pour s’exercer. L’objet de chaque ligne précise qu’il s’agit d’une répétition.',
-      en: 'Fictitious votes from rehearsals, in the same format. The subject of each row marks it as fictitious.',
+      fr: 'Les votes fictifs des séances d’essai, au même format, pour s’exercer. L’objet de chaque ligne précise qu’il s’agit d’un essai.',
+      en: 'Fictitious votes from test meetings, in the same format. The subject of each row marks it as fictitious.',
     },
     lacks: [{ fr: 'les actes réels', en: 'real resolutions' }, noBallot],
     subjects: ['council/deliberation', 'council/assembly'],

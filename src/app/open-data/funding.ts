@@ -6,7 +6,7 @@ import { openLicence } from './register.ts';
 const shared = { licence: openLicence, subjects: ['funding'] };
 const rehearsals = {
   fr: 'les données d’essai, qui figurent dans un fichier séparé',
-  en: 'rehearsals, which have their own file',
+  en: 'tests, which have their own file',
 };
 
 function table(format: 'scdl-subventions' | 'fec', name: string, url: string): OpenDataset {
@@ -39,7 +39,7 @@ export const fundingDataFiles: readonly OpenDataset[] = [
     standard: null,
     holds: {
       fr: 'La liste des fichiers SCDL, 360Giving, IATI et FEC, pour les comptes réels et pour les comptes d’essai. La commande « totem export » les exporte tous.',
-      en: 'The list of SCDL, 360Giving, IATI and FEC files, for the real accounts and the rehearsal. The command "totem export" exports them all.',
+      en: 'The list of SCDL, 360Giving, IATI and FEC files, for the real accounts and the test ones. The command "totem export" exports them all.',
     },
     lacks: [
       {

@@ -220,12 +220,12 @@ onPeople('a secretariat creates a rehearsal assembly and plays its sitting at on
   );
   const again = await clerk.submit(
     await clerk.get(`${second}-repetition/conseil/seances`),
-    'Lancer une nouvelle répétition',
+    'Lancer une nouvelle séance d’essai',
   );
-  assert.match(again.text, /répétition n° 2.*Budget \(répétition\)/);
+  assert.match(again.text, /essai n° 2.*Budget \(essai\)/);
   assert.match(
     (await clerk.post(`${second}/conseil/repetition`, fields)).text,
-    /assemblée de répétition a déjà été créée/,
+    /assemblée d’essai a déjà été créée/,
   );
 });
 
@@ -282,8 +282,8 @@ story('the rehearsal form sets the dossier, the rapporteur and the speakers', as
   assert.deepEqual(
     items.map((item) => [item.object, item.subject, item.rapporteur]),
     [
-      ['Budget (répétition)', null, null],
-      ['Soutien au dossier (répétition)', subject, 'Alix (fictif)'],
+      ['Budget (essai)', null, null],
+      ['Soutien au dossier (essai)', subject, 'Alix (fictif)'],
     ],
   );
   assert.deepEqual(

@@ -14,8 +14,8 @@ export const assemblyWords = {
   },
   sittings: { fr: 'Les séances', en: 'Meetings' },
   sittingsHint: {
-    fr: 'Suivre en direct une séance ou une répétition.',
-    en: 'Follow a meeting or a rehearsal live.',
+    fr: 'Suivre en direct une séance réelle ou d’essai.',
+    en: 'Follow a real or test meeting live.',
   },
   deliberations: { fr: 'Les délibérations', en: 'Resolutions' },
   deliberationsHint: {

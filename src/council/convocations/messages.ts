@@ -264,8 +264,8 @@ export const convocationWords = {
   },
   registerNone: { fr: 'Aucune convocation', en: 'No meeting notices' },
   registerNoneHint: {
-    fr: 'Les convocations apparaissent ici dès leur envoi, sauf celles des répétitions.',
-    en: 'Meeting notices appear here once they are sent. Rehearsals are not listed.',
+    fr: 'Les convocations apparaissent ici dès leur envoi, sauf celles des séances d’essai.',
+    en: 'Meeting notices appear here once they are sent. Test meetings are not listed.',
   },
   number: { fr: 'N°', en: 'No.' },
   sentOn: { fr: 'Envoyée', en: 'Sent' },

@@ -24,7 +24,7 @@ story(
       [slug],
     );
     const { text } = await world.visitor().get(`/conseil/deliberations/${slug}`);
-    assert.match(text, /Répétition : exemple, sans valeur juridique/);
+    assert.match(text, /Essai : exemple, sans valeur juridique/);
     assert.match(text, /Séance d’essai, point 12/);
   },
 );

@@ -8,8 +8,8 @@ export const deliberationWords = {
   council: { fr: 'Le conseil', en: 'The council' },
   deliberations: { fr: 'Délibérations', en: 'Resolutions' },
   listLead: {
-    fr: 'Les délibérations de l’assemblée, votées dans Totem (répétitions comprises) ou saisies d’après des documents.',
-    en: 'The council’s resolutions, whether voted on in Totem (including rehearsals) or entered from documents.',
+    fr: 'Les délibérations de l’assemblée, votées dans Totem (essais compris) ou saisies d’après des documents.',
+    en: 'The council’s resolutions, whether voted on in Totem (including tests) or entered from documents.',
   },
   none: { fr: 'Aucune délibération pour l’instant', en: 'No resolutions yet' },
   noneHint: {
@@ -18,8 +18,8 @@ export const deliberationWords = {
   },
   historical: { fr: 'Délibération saisie d’après un document', en: 'Resolution entered from a document' },
   rehearsal: {
-    fr: 'Répétition : exemple, sans valeur juridique',
-    en: 'Rehearsal: example with no legal effect',
+    fr: 'Essai : exemple, sans valeur juridique',
+    en: 'Test: example with no legal effect',
   },
   real: { fr: 'Délibération', en: 'Resolution' },
   read: { fr: 'Lire la délibération', en: 'Read the resolution' },
@@ -167,7 +167,10 @@ export const deliberationWords = {
     en: 'All resolutions, including incomplete ones (JSON)',
   },
   csvFile: { fr: 'Fichier SCDL (CSV)', en: 'SCDL file (CSV)' },
-  csvRehearsal: { fr: 'Répétitions au format SCDL (CSV)', en: 'Rehearsals in SCDL format (CSV)' },
+  csvRehearsal: {
+    fr: 'Délibérations d’essai au format SCDL (CSV)',
+    en: 'Test resolutions in SCDL format (CSV)',
+  },
   csvEmpty: {
     fr: 'Le fichier SCDL n’a pas de ligne pour l’instant. Le standard exige une date, un numéro, une matière et un SIRET. Les champs manquants sont indiqués sous chaque délibération.',
     en: 'The SCDL file is empty for now. The standard requires a date, a number, a subject and a SIRET. Missing fields are listed under each resolution.',

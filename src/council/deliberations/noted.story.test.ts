@@ -7,7 +7,7 @@ import { findDeliberation } from './queries.ts';
 // « Prend acte »: no vote, and an act of the council like any other (L2121-23, L2131-1 CGCT).
 
 const act = '/conseil/deliberations/repetition-point-1';
-const said = /Le conseil prend acte de « Approbation du procès-verbal \(répétition\) »\./;
+const said = /Le conseil prend acte de « Approbation du procès-verbal \(essai\) »\./;
 
 /** Item 1 noted by 70 members, item 2 postponed, item 3 withdrawn. */
 async function notedSitting(world: World): Promise<Rehearsal> {
@@ -66,10 +66,7 @@ story(
         'what is postponed or withdrawn makes no deliberation',
       );
     const list = await world.visitor().get('/conseil/deliberations');
-    assert.match(
-      list.text,
-      /Prise d’acte Répétition : exemple, sans valeur juridique Le conseil prend acte de/,
-    );
+    assert.match(list.text, /Prise d’acte Essai : exemple, sans valeur juridique Le conseil prend acte de/);
   },
 );
 

@@ -258,7 +258,7 @@ story(
     const play = await voted(world);
     const secretariat = await world.enter('mandate/council-secretariat');
     const before = await secretariat.get(`${act}/actes`);
-    assert.match(before.text, /Répétition, sans valeur juridique : à ne pas envoyer/);
+    assert.match(before.text, /Essai, sans valeur juridique : à ne pas envoyer/);
     for (const reason of [
       'la matière n’a pas été choisie',
       'le SIREN de l’assemblée n’est pas connu',

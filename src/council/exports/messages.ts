@@ -35,8 +35,8 @@ export const exportWords = {
     en: 'The subject is over 499 characters, so it is shortened in this message only.',
   },
   actesRehearsal: {
-    fr: 'Répétition, sans valeur juridique : à ne pas envoyer. L’objet du message le précise.',
-    en: 'This is a rehearsal with no legal effect. Do not send it. The message’s subject says so too.',
+    fr: 'Essai, sans valeur juridique : à ne pas envoyer. L’objet du message le précise.',
+    en: 'This is a test with no legal effect. Do not send it. The message’s subject says so too.',
   },
   actesLimits: {
     fr: 'Le message suit le schéma @CTES de 2004 : il ne contient ni le champ DocumentPapier, plus récent, ni le décompte des voix.',

@@ -15,8 +15,8 @@ export const membersImportWords = {
     en: 'Only the name is required. Totem also reads the e-mail address, commune, role (“President”, “Vice-president 1”), substitute, group and seat number. Dates of birth are not kept.',
   },
   rehearsalOnly: {
-    fr: 'Vous ne pouvez pas importer de membres dans une assemblée de répétition. L’import est réservé aux assemblées réelles.',
-    en: 'This is a rehearsal assembly. You can only import members into a real assembly.',
+    fr: 'Vous ne pouvez pas importer de membres dans une assemblée d’essai. L’import est réservé aux assemblées réelles.',
+    en: 'This is a test assembly. You can only import members into a real assembly.',
   },
   template: { fr: 'Télécharger un modèle (CSV)', en: 'Download a template (CSV)' },
   templateName: { fr: 'Membre 1 (exemple à remplacer)', en: 'Membre 1 (exemple à remplacer)' },
@@ -107,8 +107,8 @@ export const membersImportWords = {
     en: 'One of these people is a substitute on that date. End that appointment first. Nothing was saved.',
   },
   IMPORT_NOT_IN_REHEARSAL: {
-    fr: 'Vous ne pouvez pas importer de membres dans une assemblée de répétition.',
-    en: 'You cannot import members into a rehearsal assembly.',
+    fr: 'Vous ne pouvez pas importer de membres dans une assemblée d’essai.',
+    en: 'You cannot import members into a test assembly.',
   },
 } as const;
 

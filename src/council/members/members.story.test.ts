@@ -24,7 +24,7 @@ async function groupId(visitor: Visitor, path: string, name: string): Promise<st
 story('everybody reads who sits, in which group, and what the quorum is today', async (world) => {
   const page = await world.visitor().get(members);
   assert.match(page.text, /Grenoble-Alpes Métropole Les membres/);
-  assert.match(page.text, /Répétition\. Les groupes et les membres de cette assemblée sont fictifs/);
+  assert.match(page.text, /Essai\. Les groupes et les membres de cette assemblée sont fictifs/);
   assert.match(page.text, /Membres en exercice 124 sur 124 sièges Au 23 novembre 2026/);
   assert.match(page.text, /Quorum 63 présents au moins .*L2121-17/);
   assert.match(page.text, /Siège 12 \(fictif\), Siège 12 12 Groupe 1 \(fictif\) 25 avril 2014/);
@@ -132,7 +132,7 @@ story('a member changes group from a day: before it, they stay in the former one
   const alike = await secretariat.submit(twice, 'Créer', { 'Nom du groupe': 'groupé8 (fictif)' });
   assert.match(alike.text, /Un groupe porte déjà ce nom/);
   const real = await secretariat.submit(twice, 'Créer', { 'Nom du groupe': 'Un vrai groupe' });
-  assert.match(real.text, /En répétition, le nom doit finir par « \(fictif\) »/);
+  assert.match(real.text, /Dans un essai, le nom doit finir par « \(fictif\) »/);
 
   const same = await act(secretariat, '1/groupe', 'Changer de groupe', {
     'Nouveau groupe': await groupId(secretariat, '1/groupe', 'Groupe 1 (fictif)'),

@@ -35,7 +35,7 @@ export const memberWords = {
       `Les membres de l’assemblée ${de(assembly)}, leur groupe et leurs dates de mandat.`,
     en: (assembly: string) => `${assembly}: council members, with their groups and terms of office.`,
   },
-  rehearsal: { fr: 'Répétition.', en: 'Rehearsal.' },
+  rehearsal: { fr: 'Essai.', en: 'Test.' },
   rehearsalHint: {
     fr: 'Les groupes et les membres de cette assemblée sont fictifs.',
     en: 'The groups and members of this assembly are fictitious.',
@@ -165,8 +165,8 @@ export const memberFormWords = {
   name: { fr: 'Nom', en: 'Name' },
   nameHint: { fr: 'Prénom et nom.', en: 'First name and surname.' },
   nameGiven: {
-    fr: (name: string) => `En répétition, le nom est attribué automatiquement : « ${name} ».`,
-    en: (name: string) => `In a rehearsal, the name is set automatically: "${name}".`,
+    fr: (name: string) => `Dans un essai, le nom est attribué automatiquement : « ${name} ».`,
+    en: (name: string) => `In a test, the name is set automatically: "${name}".`,
   },
   email: { fr: 'Adresse électronique', en: 'E-mail' },
   emailHint: {
@@ -203,8 +203,8 @@ export const memberFormWords = {
   },
   groupName: { fr: 'Nom du groupe', en: 'Name of the group' },
   groupNameFictitious: {
-    fr: 'Dans une assemblée de répétition, le nom doit finir par « (fictif) ».',
-    en: 'This is a rehearsal assembly, so the name must end with "(fictif)".',
+    fr: 'Dans une assemblée d’essai, le nom doit finir par « (fictif) ».',
+    en: 'This is a test assembly, so the name must end with "(fictif)".',
   },
   assemblyTitle: { fr: 'Créer l’assemblée', en: 'Create the assembly' },
   assemblyLead: {
@@ -336,8 +336,8 @@ export const memberFormWords = {
   GROUP_NAME_TOO_LONG: { fr: 'Ce nom dépasse 120 caractères.', en: 'This name is over 120 characters.' },
   GROUP_NAME_TAKEN: { fr: 'Un groupe porte déjà ce nom.', en: 'A group already has this name.' },
   GROUP_NOT_FICTITIOUS: {
-    fr: 'En répétition, le nom doit finir par « (fictif) ».',
-    en: 'In a rehearsal, the name must end with "(fictif)".',
+    fr: 'Dans un essai, le nom doit finir par « (fictif) ».',
+    en: 'In a test, the name must end with "(fictif)".',
   },
   ASSEMBLY_NAME_REQUIRED: { fr: 'Saisissez le nom de l’assemblée.', en: 'Enter the assembly’s name.' },
   SEATS_INVALID: { fr: 'Saisissez un nombre de 1 à 500.', en: 'Enter a number from 1 to 500.' },

@@ -59,8 +59,8 @@ export const substituteWords = {
     en: 'By law, the substitute is the next person on the list of candidates, or the next councillor in the municipal council’s order of precedence (L273-10 and L273-12 of the French Electoral Code). Totem does not check this.',
   },
   nameGiven: {
-    fr: (name: string) => `En répétition, le nom est attribué automatiquement : « ${name} ».`,
-    en: (name: string) => `In a rehearsal, the name is set automatically: "${name}".`,
+    fr: (name: string) => `Dans un essai, le nom est attribué automatiquement : « ${name} ».`,
+    en: (name: string) => `In a test, the name is set automatically: "${name}".`,
   },
   since: { fr: (day: string) => `depuis le ${day}`, en: (day: string) => `since ${day}` },
   starts: { fr: 'Suppléant à partir du', en: 'Substitute from' },

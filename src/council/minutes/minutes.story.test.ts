@@ -229,7 +229,7 @@ story(
     world.at('2026-12-14T17:00:00Z');
     // Three weeks later everybody signs in again.
     const secretariat = await world.enter('mandate/council-secretariat');
-    await secretariat.submit(await secretariat.get('/conseil/seances'), 'Lancer une nouvelle répétition');
+    await secretariat.submit(await secretariat.get('/conseil/seances'), 'Lancer une nouvelle séance d’essai');
     const next = await rehearsal(world, 'repetition-2');
     await next.arrive(1, 63);
     await next.press('Ouvrir la séance');
@@ -335,7 +335,7 @@ story(
     const openNext = async (slug: string, day: string) => {
       world.at(`${day}T17:00:00Z`);
       const clerk = await world.enter('mandate/council-secretariat');
-      await clerk.submit(await clerk.get('/conseil/seances'), 'Lancer une nouvelle répétition');
+      await clerk.submit(await clerk.get('/conseil/seances'), 'Lancer une nouvelle séance d’essai');
       const next = await rehearsal(world, slug);
       await next.arrive(1, 63);
       await next.press('Ouvrir la séance');

@@ -14,10 +14,10 @@ export const councilWords = {
     fr: 'Le secrétariat de l’assemblée convoque les séances.',
     en: 'The council’s secretariat convenes the meetings.',
   },
-  rehearsal: { fr: 'Répétition, sièges fictifs', en: 'Rehearsal, fictitious seats' },
+  rehearsal: { fr: 'Essai, sièges fictifs', en: 'Test, fictitious seats' },
   rehearsalNote: {
-    fr: 'Séance de répétition : les sièges, les groupes et les votes sont fictifs.',
-    en: 'Rehearsal meeting: seats, groups and votes are fictitious.',
+    fr: 'Séance d’essai : les sièges, les groupes et les votes sont fictifs.',
+    en: 'Test meeting: seats, groups and votes are fictitious.',
   },
   realSitting: { fr: 'Séance', en: 'Meeting' },
   noDate: { fr: 'sans date : peut commencer à tout moment', en: 'no date: start it at any time' },

@@ -230,7 +230,7 @@ story(
       present: 69,
       quorum: 63,
       outcome: 'noted',
-      wording: 'le conseil prend acte de «\u00a0Vœu pour un bâtiment commun du numérique (répétition)\u00a0»',
+      wording: 'le conseil prend acte de «\u00a0Vœu pour un bâtiment commun du numérique (essai)\u00a0»',
     });
     await sittingFilesWithoutVote(world);
   },

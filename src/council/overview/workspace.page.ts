@@ -50,7 +50,7 @@ const descriptions = {
     fr: 'Le SIRET identifie la collectivité dans les données ouvertes.',
     en: 'The SIRET identifies the authority in open data.',
   },
-  rehearsal: { fr: 'Exercez-vous avec des membres fictifs.', en: 'Rehearse with fictitious members.' },
+  rehearsal: { fr: 'Exercez-vous avec des membres fictifs.', en: 'Practise with fictitious members.' },
 } as const;
 
 const creation: Link = { path: '/conseil/assemblee', label: memberWords.createAssembly };

@@ -173,7 +173,7 @@ story(
       stamp.text,
       /Envoyé en préfecture le 24 novembre 2026 Reçu en préfecture le 25 novembre 2026 Publié le 26 novembre 2026 ID : 038-999901242-20261123-2026_00012-DE/,
     );
-    assert.match(stamp.text, /Répétition : rien n’est envoyé à la préfecture/);
+    assert.match(stamp.text, /Essai : rien n’est envoyé à la préfecture/);
     const one = await findDeliberation(world.ctx, slug);
     const rows = await listEntries(world.ctx, { subject: `council/deliberation/${one?.id}`, limit: 10 });
     assert.deepEqual(rows.map((row) => row.event).sort(), [

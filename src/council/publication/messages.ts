@@ -82,8 +82,8 @@ export const deadlineWords = {
   transmission: { fr: 'la transmission', en: 'submission to the préfecture' },
   and: { fr: ' et ', en: ' and ' },
   rehearsal: {
-    fr: 'Répétition : rien n’est envoyé à la préfecture, ces dates sont fictives.',
-    en: 'Rehearsal: nothing is sent to the préfecture and these dates are fictitious.',
+    fr: 'Essai : rien n’est envoyé à la préfecture, ces dates sont fictives.',
+    en: 'Test: nothing is sent to the préfecture and these dates are fictitious.',
   },
   transmitTitle: { fr: 'Transmission à la préfecture', en: 'Submission to the préfecture' },
   transmitHint: {

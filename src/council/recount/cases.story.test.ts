@@ -67,12 +67,12 @@ story(
     await simulate(play, 0, 2);
     const member = await play.member(69);
     const receipt = await member.get(`${play.base}/ma-place`);
-    assert.match(receipt.text, /Abstention.*Ce vote a été simulé pour la répétition/);
+    assert.match(receipt.text, /Abstention.*Ce vote a été simulé pour l’essai/);
     const again = (await member.get(`${play.base}/ma-place?changer=69`)).form('Remplacer mon vote');
     await member.post(again.action, { ...again.fields, choice: 'for' });
     const text = await proclaimed(play);
     assert.match(text, /Adopté à l'unanimité moins une abstention\./);
-    assert.match(text, /69 bulletins de sièges fictifs ont été simulés par le programme pour la répétition/);
+    assert.match(text, /69 bulletins de sièges fictifs ont été simulés par le programme pour l’essai/);
   },
 );
 
@@ -204,14 +204,14 @@ story('an item is noted, another postponed, another withdrawn, and the sitting c
   await play.press('Prendre acte du point 1');
   assert.match(
     (await play.hall()).text,
-    /Le conseil prend acte de « Approbation du procès-verbal \(répétition\) »\. Sans vote/,
+    /Le conseil prend acte de « Approbation du procès-verbal \(essai\) »\. Sans vote/,
   );
   await play.press('Reporter le point 2');
   await play.press('Retirer le point 3');
   const page = await world.visitor().get(play.base);
   assert.match(
     page.text,
-    /prend acte de « Approbation du procès-verbal \(répétition\) »\. Sans vote : ce point n’a pas été mis aux voix/,
+    /prend acte de « Approbation du procès-verbal \(essai\) »\. Sans vote : ce point n’a pas été mis aux voix/,
   );
   assert.match(page.text, /Le point est reporté à une autre séance\./);
   assert.match(page.text, /Le point est retiré de l’ordre du jour\./);

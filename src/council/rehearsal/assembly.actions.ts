@@ -89,7 +89,7 @@ export async function createRehearsalAssembly(
   const seats = plan.value.groupSizes.reduce((sum, size) => sum + size, 0);
   const at = ctx.now();
   const [id, startsOn] = [newId(at), civilDay(at)];
-  const [name, slug] = [`${real.name} (répétition)`, `${acting.organisationSlug}-repetition`];
+  const [name, slug] = [`${real.name} (essai)`, `${acting.organisationSlug}-repetition`];
   const { profile } = real;
   const statutes =
     profile === 'association' ? statutesOf(await readRules(ctx.db.withTables<ProfileTables>(), real)) : null;

@@ -1,9 +1,9 @@
 /** The form that creates an assembly to rehearse in. */
 export const rehearsalWords = {
-  title: { fr: 'Créer une assemblée de répétition', en: 'Create a rehearsal assembly' },
+  title: { fr: 'Créer une assemblée d’essai', en: 'Create a test assembly' },
   lead: {
     fr: 'Entraînez-vous dans une assemblée fictive qui a les mêmes règles que la vôtre. Elle est publique et signalée comme fictive. Vous y êtes secrétaire et président, sans délai de convocation.',
-    en: 'Rehearse in a fictitious assembly with the same rules as yours. It is public and marked as fictitious. You act as clerk and chair, with no notice period.',
+    en: 'Practise in a fictitious assembly with the same rules as yours. It is public and marked as fictitious. You act as clerk and chair, with no notice period.',
   },
   item: { fr: 'Point', en: 'Item' },
   speech: { fr: 'Intervention', en: 'Speech' },
@@ -21,8 +21,8 @@ export const rehearsalWords = {
     en: 'This number does not match any row above.',
   },
   REHEARSAL_EXISTS: {
-    fr: 'Une assemblée de répétition a déjà été créée pour cette assemblée.',
-    en: 'A rehearsal version of this assembly already exists.',
+    fr: 'Une assemblée d’essai a déjà été créée pour cette assemblée.',
+    en: 'A test version of this assembly already exists.',
   },
   TOO_MANY_SEATS: {
     fr: 'Une assemblée compte {text} sièges au plus.',

@@ -20,9 +20,9 @@ export function groupName(rank: number): string {
 
 /** An item of a rehearsal, marked as such in its title. */
 export function rehearsalItem(title: Said): PlannedItem {
-  const fr = `${title.fr} (répétition)`;
+  const fr = `${title.fr} (essai)`;
   return {
-    title: { fr, en: `${title.en} (rehearsal)` },
+    title: { fr, en: `${title.en} (test)` },
     object: fr,
     subject: null,
     rapporteur: null,
@@ -38,8 +38,8 @@ export function rehearsalSlug(rank: number): string {
 export function rehearsalTitle(rank: number): Said {
   const mark = rank === 1 ? '' : ` n° ${rank}`;
   return {
-    fr: `Séance de répétition${mark} (sièges fictifs)`,
-    en: `Rehearsal meeting${rank === 1 ? '' : ` no. ${rank}`} (fictitious seats)`,
+    fr: `Séance d’essai${mark} (sièges fictifs)`,
+    en: `Test meeting${rank === 1 ? '' : ` no. ${rank}`} (fictitious seats)`,
   };
 }
 
@@ -76,7 +76,7 @@ export function readRehearsalPlan(
     const { title, object } = rehearsalItem(read.said(`${row}title`));
     return {
       title,
-      object: read.has(`${row}object`) ? `${read.text(`${row}object`, 1000)} (répétition)` : object,
+      object: read.has(`${row}object`) ? `${read.text(`${row}object`, 1000)} (essai)` : object,
       subject: read.has(`${row}subject`) ? read.choice(`${row}subject`, subjects) : null,
       rapporteur: read.has(`${row}rapporteur`) ? markedFictitious(read.text(`${row}rapporteur`)) : null,
       speeches: speeches.filter((one) => one.itemRank === index + 1).map((one) => one.speech),

@@ -117,8 +117,8 @@ export const deskWords = {
       `${count} member${count === 1 ? ' has' : 's have'} not voted yet. When voting closes, members present who have not voted are counted as not taking part.`,
   },
   simulateTitle: {
-    fr: 'Répétition : simuler les autres votes',
-    en: 'Rehearsal: simulate the other votes',
+    fr: 'Essai : simuler les autres votes',
+    en: 'Test: simulate the other votes',
   },
   simulateHint: {
     fr: 'Un vote simulé est enregistré pour chaque siège fictif présent qui n’a pas voté. Cette fonction n’existe pas en séance réelle.',
@@ -128,8 +128,8 @@ export const deskWords = {
   howManyAbstain: { fr: 'Abstentions', en: 'Abstentions' },
   simulate: { fr: 'Simuler les bulletins restants', en: 'Simulate the remaining ballots' },
   presence: { fr: 'Présences', en: 'Attendance' },
-  bulkTitle: { fr: 'Répétition : simuler les arrivées', en: 'Rehearsal: simulate arrivals' },
-  bulkHint: { fr: 'Pour vous entraîner sans les autres membres.', en: 'Use this to rehearse on your own.' },
+  bulkTitle: { fr: 'Essai : simuler les arrivées', en: 'Test: simulate arrivals' },
+  bulkHint: { fr: 'Pour vous entraîner sans les autres membres.', en: 'Use this to practise on your own.' },
   tickedArrive: { fr: 'Noter l’arrivée des membres cochés', en: 'Mark ticked members present' },
   othersArrive: {
     fr: 'Noter l’arrivée de tous les membres, sauf ceux cochés',
@@ -186,7 +186,7 @@ export const deskWords = {
     fr: 'Résultat provisoire. Avant que le point soit proclamé adopté, les voix sont recomptées sur l’ensemble des membres nommés. Chaque bulletin manquant compte comme un vote contre.',
     en: 'Provisional result. Before the item is declared adopted, the result is recalculated based on all appointed members. Each missing vote counts as a vote against.',
   },
-  newRehearsal: { fr: 'Lancer une nouvelle répétition', en: 'Start a new rehearsal' },
+  newRehearsal: { fr: 'Lancer une nouvelle séance d’essai', en: 'Start a new test meeting' },
   newRehearsalHint: {
     fr: 'Crée une séance avec le même ordre du jour, sans aucune présence enregistrée.',
     en: 'Creates a meeting with the same agenda and no attendance recorded.',
@@ -246,8 +246,8 @@ export const seatWords = {
     en: (attempt: number) => `You have voted ${attempt} times. Only your last vote counts.`,
   },
   simulated: {
-    fr: 'Ce vote a été simulé pour la répétition. Vous pouvez le remplacer.',
-    en: 'This vote was simulated for the rehearsal. You can replace it.',
+    fr: 'Ce vote a été simulé pour l’essai. Vous pouvez le remplacer.',
+    en: 'This vote was simulated for the test. You can replace it.',
   },
   change: { fr: 'Modifier ce vote', en: 'Change this vote' },
   untilClose: {

@@ -408,8 +408,8 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
   },
   PRESENCE_ALREADY_NOTED: { fr: 'C’est déjà enregistré.', en: 'This is already recorded.' },
   REHEARSAL_ONLY: {
-    fr: 'Cette fonction est réservée aux répétitions avec des sièges fictifs.',
-    en: 'This is only available in a rehearsal with fictitious seats.',
+    fr: 'Cette fonction est réservée aux séances d’essai avec des sièges fictifs.',
+    en: 'This is only available in a test meeting with fictitious seats.',
   },
   GROUP_UNKNOWN: { fr: 'Ce groupe n’existe pas.', en: 'This group does not exist.' },
   ITEM_NEEDS_VOTE: {

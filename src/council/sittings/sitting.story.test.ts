@@ -8,7 +8,7 @@ story(
     const play = await rehearsal(world);
     world.at('2026-11-23T17:00:00Z');
     const empty = await play.desk();
-    assert.match(empty.text, /Répétition, sièges fictifs/);
+    assert.match(empty.text, /Essai, sièges fictifs/);
     assert.match(empty.text, /0 présent sur 124\. Quorum non atteint \(63 requis\)\./);
 
     await play.arrive(1, 63);
@@ -104,7 +104,7 @@ story(
     await play.press('Lever la séance');
     assert.match((await play.hall()).text, /Séance levée/);
     const deliberations = await world.visitor().get('/conseil/deliberations');
-    assert.match(deliberations.text, /Soutien à la candidature Digital Grenoble \(répétition\)/);
+    assert.match(deliberations.text, /Soutien à la candidature Digital Grenoble \(essai\)/);
   },
 );
 
@@ -149,15 +149,15 @@ story('the journal tells every act of a sitting, and no vote before the close', 
 story('anybody may run it again: a fresh rehearsal has the same agenda and nobody in it', async (world) => {
   const secretariat = await world.enter('mandate/council-secretariat');
   const list = await secretariat.get('/conseil/seances');
-  const fresh = await secretariat.submit(list, 'Lancer une nouvelle répétition');
+  const fresh = await secretariat.submit(list, 'Lancer une nouvelle séance d’essai');
   assert.equal(fresh.path, '/conseil/seances/repetition-2/secretariat');
   assert.match(fresh.text, /0 présent sur 124/);
-  const again = await secretariat.submit(list, 'Lancer une nouvelle répétition');
+  const again = await secretariat.submit(list, 'Lancer une nouvelle séance d’essai');
   assert.equal(again.path, '/conseil/seances', 'the same form sent twice makes one rehearsal');
   const page = await world.visitor().get('/conseil/seances');
-  assert.match(page.text, /Séance de répétition n° 2 \(sièges fictifs\)/);
+  assert.match(page.text, /Séance d’essai n° 2 \(sièges fictifs\)/);
   assert.doesNotMatch(page.text, /n° 3/);
-  assert.doesNotMatch(page.text, /Lancer une nouvelle répétition/);
+  assert.doesNotMatch(page.text, /Lancer une nouvelle séance d’essai/);
 });
 
 story('in English, the same sitting and the same result', async (world) => {
@@ -177,7 +177,7 @@ story('in English, the same sitting and the same result', async (world) => {
   await play.press('Proclamer le résultat du point 3');
   const page = await world.visitor().get(`/en${play.base}`);
   assert.match(page.text, /Adopted unanimously, 62 members not taking part in the vote\./);
-  assert.match(page.text, /Rehearsal meeting \(fictitious seats\)/);
+  assert.match(page.text, /Test meeting \(fictitious seats\)/);
   const desk = await play.president.get(`/en${play.base}/bureau`);
   assert.match(desk.text, /Totem counts the votes/);
   for (const path of ['/en/conseil/seances', `/en${play.base}/ecran`])

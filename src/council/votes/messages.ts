@@ -49,9 +49,9 @@ export const resultWords = {
   },
   simulatedNote: {
     fr: (count: number) =>
-      `${count} bulletin${count > 1 ? 's' : ''} de sièges fictifs ${count > 1 ? 'ont' : 'a'} été simulé${count > 1 ? 's' : ''} par le programme pour la répétition.`,
+      `${count} bulletin${count > 1 ? 's' : ''} de sièges fictifs ${count > 1 ? 'ont' : 'a'} été simulé${count > 1 ? 's' : ''} par le programme pour l’essai.`,
     en: (count: number) =>
-      `${count} vote${count === 1 ? '' : 's'} for fictitious seats ${count === 1 ? 'was' : 'were'} simulated for the rehearsal.`,
+      `${count} vote${count === 1 ? '' : 's'} for fictitious seats ${count === 1 ? 'was' : 'were'} simulated for the test.`,
   },
   mapSentence: {
     fr: (pour: number, against: number, abstain: number, others: number) =>

@@ -188,7 +188,7 @@ export const commitmentPageWords = {
     fr: (kept: number, all: number) => `${kept} ${kept > 1 ? 'tenus' : 'tenu'} sur ${all}`,
     en: (kept: number, all: number) => `${kept} of ${all} kept`,
   },
-  rehearsals: { fr: 'Répétitions, comptées à part', en: 'Rehearsals, counted separately' },
+  rehearsals: { fr: 'Essais, comptés à part', en: 'Tests, counted separately' },
   methodText: {
     fr: 'Le texte d’origine de chaque engagement est conservé. Le montant, les changements d’échéance et la réalisation sont ajoutés ensuite, avec leur date et leur source.',
     en: 'The original wording of each commitment is kept. Updates (amount, new due dates, completion) are added later, with their date and source.',

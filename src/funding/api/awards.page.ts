@@ -58,8 +58,8 @@ export const awardResource: Resource = declareResource({
   singular: 'Award',
   title: { fr: 'Aides attribuées', en: 'Awards' },
   description: {
-    fr: 'Une aide a le même id que sa demande. Les montants sont en centimes d’euro. Les aides fictives d’une répétition ont "standing": "rehearsal".',
-    en: 'An award has the same id as its application. Amounts are in euro cents. The fictitious awards of a rehearsal have "standing": "rehearsal".',
+    fr: 'Une aide a le même id que sa demande. Les montants sont en centimes d’euro. Les aides fictives d’un essai ont "standing": "rehearsal".',
+    en: 'An award has the same id as its application. Amounts are in euro cents. The fictitious awards of a test have "standing": "rehearsal".',
   },
   byTerritory: false,
   readers: everybody(),
@@ -69,7 +69,7 @@ export const awardResource: Resource = declareResource({
     state: { shape: z.array(projectShape.shape.state), said: { fr: 'État', en: 'Status' } },
     standing: {
       shape: projectShape.shape.standing,
-      said: { fr: 'Comptes réels ou répétition', en: 'Real accounts or rehearsal' },
+      said: { fr: 'Comptes réels ou d’essai', en: 'Real or test accounts' },
     },
     siren: {
       shape: z.string().regex(/^\d{9}$/),

@@ -27,7 +27,7 @@ export const applicationWords = {
   decidedOn: { fr: 'Décision le', en: 'Decided on' },
   books: { fr: 'Comptes', en: 'Accounts' },
   realBooks: { fr: 'Réels', en: 'Real' },
-  rehearsalBooks: { fr: 'D’essai', en: 'Rehearsal' },
+  rehearsalBooks: { fr: 'D’essai', en: 'Test' },
   notManaged: { fr: 'vous ne gérez pas ce fonds', en: 'you do not manage this fund' },
   late: { fr: 'En retard', en: 'Late' },
   filedAs: { fr: 'Nom dans les documents', en: 'Name in the documents' },

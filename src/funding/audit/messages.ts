@@ -59,7 +59,7 @@ export const proofWords = {
   title: { fr: 'Vérifier les comptes', en: 'Verify the accounts' },
   lead: {
     fr: 'La vérification recalcule tous les fonds, réels ou d’essai, depuis la première écriture.',
-    en: 'The check recalculates all real and rehearsal funds from the first entry.',
+    en: 'The check recalculates all real and test funds from the first entry.',
   },
   intact: {
     fr: (count: number) => `Comptes intacts : ${formatNumber(count, 'fr')} écriture${count > 1 ? 's' : ''}.`,

@@ -24,13 +24,14 @@ export async function publishCall(
   sent: Sent,
   draftId: string | null = null,
   source?: DraftForms,
+  givenSlug?: string,
 ) {
   if (!manages(hand, envelope)) throw new Stop('FORBIDDEN');
   const typed = readCall(sent.form, source?.questionnaire);
   if (!typed.ok) return typed;
   const { title, purpose, opensOn, closesOn, rules } = typed.value;
   const at = hand.ctx.now();
-  const [id, slug] = [draftId ?? newId(at), slugOf(title.fr)];
+  const [id, slug] = [draftId ?? newId(at), givenSlug ?? slugOf(title.fr)];
   const done = await recordAct<string>(
     hand,
     'envelope.manage',

@@ -27,7 +27,7 @@ const refusals = { ...fundingRefusals, ...committeeRefusals };
 
 /** Offered for a rehearsal envelope in demo mode. */
 const fictitious = Object.fromEntries([
-  ['act', 'Décision de répétition constituant le comité'],
+  ['act', 'Décision d’essai constituant le comité'],
   ['quorum', 'more_than_half'],
   ['member-1-presides', 'yes'],
   ...[

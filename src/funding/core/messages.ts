@@ -4,10 +4,10 @@ import { counted } from '#kit/base/grammar.ts';
 export const fundingWords = {
   funding: { fr: 'Les financements', en: 'Funding' },
   rehearsal: {
-    fr: 'Répétition : ces comptes, leurs bénéficiaires et leurs montants sont fictifs.',
-    en: 'Rehearsal: these accounts, their beneficiaries and their amounts are fictitious.',
+    fr: 'Essai : ces comptes, leurs bénéficiaires et leurs montants sont fictifs.',
+    en: 'Test: these accounts, their beneficiaries and their amounts are fictitious.',
   },
-  rehearsalMark: { fr: 'Répétition : comptes fictifs', en: 'Rehearsal: fictitious accounts' },
+  rehearsalMark: { fr: 'Essai : comptes fictifs', en: 'Test: fictitious accounts' },
   /** Issued documents print this, so it must not change. */
   rehearsalInDocument: {
     fr: 'Répétition : ces comptes, leurs bénéficiaires et leurs montants sont fictifs.',

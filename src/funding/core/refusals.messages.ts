@@ -86,7 +86,7 @@ export const fundingRefusals = {
   },
   OTHER_BOOKS: {
     fr: 'Les transferts entre comptes d’essai et comptes réels sont impossibles.',
-    en: 'You cannot transfer between rehearsal and real accounts.',
+    en: 'You cannot transfer between test and real accounts.',
   },
   BUSY: {
     fr: 'Trop d’écritures sont en attente. Rien n’a été enregistré. Réessayez.',

@@ -17,7 +17,7 @@ import type { FundingTables } from '../model/tables.ts';
 import { postEntry } from './entries.actions.ts';
 
 /** Opens an envelope by an act, with its manager, its first commitment authorisations and any payment appropriations. Answers its address. */
-export async function openEnvelope(hand: ActionContext, sent: Sent) {
+export async function openEnvelope(hand: ActionContext, sent: Sent, givenSlug?: string) {
   const managers = (await whoMayManage(hand.ctx)).map((one) => one.id);
   const read = new FormReader<IdentifierRefusal | 'NAME_TAKEN'>(sent.form);
   const name = read.said('name');
@@ -40,7 +40,7 @@ export async function openEnvelope(hand: ActionContext, sent: Sent) {
   if (!typed.ok) return typed;
   const { manager, entry, credits, ...row } = typed.value;
   const at = hand.ctx.now();
-  const [id, slug] = [newId(at), slugOf(name.fr)];
+  const [id, slug] = [newId(at), givenSlug ?? slugOf(name.fr)];
   const done = await recordAct<'NAME_TAKEN'>(
     hand,
     'books.keep',

@@ -48,7 +48,7 @@ export function played<T>(done: Result<T, Fault>): T {
   );
 }
 
-const wording = Buffer.from('Pièce de répétition, sans valeur.\n');
+const wording = Buffer.from('Pièce d’essai, sans valeur.\n');
 
 type Upload = Sent['files'][number];
 
@@ -154,7 +154,7 @@ interface RehearsalEnvelope {
 /** Two fictitious envelopes and their calls, opened 420 days ago. */
 export async function rehearseCalls(stage: Stage): Promise<void> {
   const [operator, manager] = [await stage.hand('operator'), await stage.hand('fund-manager')];
-  const act = { day: stage.day(-420), act: 'Convention de répétition n° 1' };
+  const act = { day: stage.day(-420), act: 'Convention d’essai n° 1' };
   const shared = {
     ...act,
     standing: 'rehearsal',
@@ -165,7 +165,9 @@ export async function rehearseCalls(stage: Stage): Promise<void> {
     promisedFor: stage.day(-390),
   };
   for (const { envelope: fields, credits, calls } of await rehearsalData<RehearsalEnvelope>('envelopes')) {
-    const { slug } = played(await openEnvelope(operator, stage.sent({ ...shared, ...fields })));
+    const { slug } = played(
+      await openEnvelope(operator, stage.sent({ ...shared, ...fields }), fields['slug']),
+    );
     const envelope = present(await findEnvelope(stage.ctx, slug), 'it was just opened');
     played(
       await endowEnvelope(
@@ -180,6 +182,9 @@ export async function rehearseCalls(stage: Stage): Promise<void> {
           manager,
           envelope,
           stage.sent({ ...call, opensOn: act.day, threshold: '23 000', operator: 'above' }),
+          null,
+          undefined,
+          call['slug'],
         ),
       );
   }
@@ -195,7 +200,7 @@ export async function rehearseInKind(stage: Stage): Promise<void> {
     giverSiret: rehearsalSirets[0],
     beneficiary,
     beneficiarySiret: siret ?? '',
-    act: 'Convention de répétition n° 2',
+    act: 'Convention d’essai n° 2',
     url: 'https://exemple.invalid/convention-2',
   };
   const given = await rehearsalData<Fields>('inKind');
@@ -329,7 +334,7 @@ export async function rehearseProject(stage: Stage, project: Project): Promise<s
     ...{ beneficiary: applicant.viewer.acting?.organisationName ?? '', siret: rehearsalSirets[by] },
     ...{ territory: `Territoire ${2 - (by % 2)} (fictif)`, iban: rehearsalIbans[by], deMinimis: '0' },
     ...{ track: '0', asked: `${asked}`, cost: `${asked * 3}`, attests: 'yes', met0: 'yes', met1: 'yes' },
-    ...{ act: `Décision de répétition n° ${by}`, finalReportOn: stage.day(days + 720) },
+    ...{ act: `Décision d’essai n° ${by}`, finalReportOn: stage.day(days + 720) },
     repaidBy: stage.day(days + 1825),
     ...{ kind: 'tranche', outcome: 'accepted', amount: `${tranches[0]}` },
     ...Object.fromEntries(

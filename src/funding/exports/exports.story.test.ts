@@ -138,7 +138,7 @@ story('the page leads to each file, and the command writes the same', async (wor
     assert.ok(page.root.querySelector(`a[href="${address}"]`), address);
     const { code, out, err } = await totem(world, `--format ${format}`);
     assert.deepEqual([code, out], [0, (await world.visitor().get(`/en${address}`)).body]);
-    assert.match(err, /^Répétition/);
+    assert.match(err, /^Essai/);
   }
   assert.match((await totem(world, '--format scdl-subventions --all --year 2026')).out, /Montréal/);
   assert.equal((await totem(world, '--format iati --books real')).code, 3);

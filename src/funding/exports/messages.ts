@@ -5,7 +5,7 @@ export const exportWords = {
     en: 'Download the current accounts in four public formats, under the Open Licence.',
   },
   reels: { fr: 'Voir les fichiers des comptes réels', en: 'View files for the real accounts' },
-  repetition: { fr: 'Voir les fichiers des comptes d’essai', en: 'View files for the rehearsal accounts' },
+  repetition: { fr: 'Voir les fichiers des comptes d’essai', en: 'View files for the test accounts' },
   emptyBooks: { fr: 'Aucune écriture n’est encore enregistrée.', en: 'No entries have been recorded yet.' },
   download: {
     fr: (name: string) => `Télécharger le fichier ${name}`,

@@ -64,7 +64,7 @@ export const inKindWords = {
   find: { fr: 'Chercher', en: 'Search' },
   books: { fr: 'Comptes', en: 'Accounts' },
   real: { fr: 'Comptes réels', en: 'Real accounts' },
-  rehearsal: { fr: 'Comptes d’essai', en: 'Rehearsal accounts' },
+  rehearsal: { fr: 'Comptes d’essai', en: 'Test accounts' },
   add: { fr: 'Inscrire un apport', en: 'Record a contribution' },
   addLead: {
     fr: 'Tout sera public, sauf les fichiers, réservés à l’opérateur, à la direction du programme et aux auditeurs.',
@@ -105,7 +105,7 @@ export const inKindRefusals = {
   },
   OTHER_AWARD: {
     fr: 'Cette attribution concerne un autre SIRET, ou n’est pas dans les mêmes comptes (réels ou d’essai).',
-    en: 'This award is for another SIRET, or is not in the same accounts (real or rehearsal).',
+    en: 'This award is for another SIRET, or is not in the same accounts (real or test).',
   },
   IN_KIND_REVERSED: { fr: 'Cet apport est déjà contre-passé.', en: 'This contribution is already reversed.' },
 } as const;

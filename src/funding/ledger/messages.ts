@@ -57,7 +57,7 @@ export const envelopeFormWords = {
   },
   books: { fr: 'Comptes', en: 'Accounts' },
   real: { fr: 'Réels', en: 'Real' },
-  rehearsal: { fr: 'D’essai', en: 'Rehearsal' },
+  rehearsal: { fr: 'D’essai', en: 'Test' },
   first: { fr: 'Premières autorisations d’engagement', en: 'Initial commitment authorisations' },
   credits: { fr: 'Crédits de paiement, en euros', en: 'Payment appropriations, in euros' },
   creditsHint: {

@@ -16,7 +16,7 @@ export const lookWords = {
   asOf: { fr: 'Situation au', en: 'As of' },
   show: { fr: 'Afficher', en: 'Show' },
   real: { fr: 'Voir les comptes réels', en: 'See the real accounts' },
-  rehearsal: { fr: 'Voir les comptes d’essai', en: 'See the rehearsal accounts' },
+  rehearsal: { fr: 'Voir les comptes d’essai', en: 'See the test accounts' },
   BAD_DAY: {
     fr: 'Saisissez une date valide, au plus tard aujourd’hui, par exemple 31/12/2025.',
     en: 'Enter a valid date no later than today, for example 31/12/2025.',

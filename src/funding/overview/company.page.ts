@@ -17,7 +17,7 @@ import { applicantTasks } from './workspace.page.ts';
 
 const words = {
   call: { fr: 'Appel à projets', en: 'Funding call' },
-  rehearsal: { fr: 'comptes d’essai', en: 'rehearsal accounts' },
+  rehearsal: { fr: 'comptes d’essai', en: 'test accounts' },
   draft: { fr: 'Demande à terminer', en: 'Application to finish' },
   resume: { fr: 'Reprendre', en: 'Continue' },
   open: { fr: 'Ouvrir', en: 'Open' },

@@ -3,5 +3,5 @@ export const historyWords = {
   awarded: { fr: 'Aide attribuée', en: 'Funding awarded' },
   refused: { fr: 'Demande refusée', en: 'Application refused' },
   withdrawn: { fr: 'Demande retirée', en: 'Application withdrawn' },
-  rehearsal: { fr: 'comptes d’essai', en: 'rehearsal accounts' },
+  rehearsal: { fr: 'comptes d’essai', en: 'test accounts' },
 } as const;

@@ -13,7 +13,7 @@ export const toolWords = {
   pending: { fr: 'Demandes sans décision', en: 'Applications awaiting a decision' },
   running: { fr: 'Aides en cours', en: 'Active awards' },
   paid: { fr: 'Total versé', en: 'Total paid' },
-  rehearsal: { fr: 'Total versé (comptes d’essai)', en: 'Total paid (rehearsal)' },
+  rehearsal: { fr: 'Total versé (comptes d’essai)', en: 'Total paid (test)' },
 } as const;
 
 export const decisionWords = {

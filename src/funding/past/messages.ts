@@ -140,7 +140,7 @@ export const rowFaults = {
   },
   REHEARSAL: {
     fr: 'Cette aide vient des comptes d’essai.',
-    en: 'This award comes from the rehearsal accounts.',
+    en: 'This award comes from the test accounts.',
   },
   RESEMBLES: {
     fr: 'La ligne ressemble à une autre aide, mais en diffère.',

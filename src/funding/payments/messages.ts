@@ -12,7 +12,7 @@ export const paymentWords = {
     en: 'Payments from your funds as of {day}, according to the ledger. Each payment order is prepared by one person, approved by another, then paid by the bank or the public accountant.',
   },
   real: { fr: 'Voir les comptes réels', en: 'See the real accounts' },
-  rehearsal: { fr: 'Voir les comptes d’essai', en: 'See the rehearsal accounts' },
+  rehearsal: { fr: 'Voir les comptes d’essai', en: 'See the test accounts' },
   payable: { fr: 'Tranches à payer', en: 'Instalments to pay' },
   none: { fr: 'Aucun paiement pour l’instant', en: 'No payments yet' },
   noneHint: {
@@ -318,7 +318,7 @@ export const bankRefusals = {
   },
   ACCOUNT_UNKNOWN: {
     fr: 'Le compte bancaire {text} ne correspond à aucun fonds. Les comptes réels et les comptes d’essai sont traités séparément.',
-    en: 'Bank account {text} does not match any fund. Real and rehearsal accounts are handled separately.',
+    en: 'Bank account {text} does not match any fund. Real and test accounts are handled separately.',
   },
   BOOKED_AHEAD: {
     fr: 'Ce relevé contient une ligne à une date future, le {day}. Déposez-le à partir de cette date.',

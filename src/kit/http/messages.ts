@@ -19,8 +19,8 @@ export const frameWords = {
   account: { fr: 'Mon compte', en: 'My account' },
   waiting: { fr: 'en attente', en: 'waiting' },
   demo: {
-    fr: 'Données d’exemple : les personnes numérotées et les répétitions sont inventées, même quand un organisme réel y agit. Chaque fait historique a sa source.',
-    en: 'Example data: rehearsals and names marked “fictif” or “fictive” are invented, even where a real body acts in them. Each historical fact has a source.',
+    fr: 'Données d’exemple : ce qui est marqué « fictif » ou « essai » est inventé, même si un organisme réel y figure. Les faits réels citent leur source.',
+    en: 'Example data: whatever is marked “fictif”, “fictive” or “test” is invented, even where a real body appears in it. Real facts cite their source.',
   },
   mailHeldDetail: {
     fr: 'Seul l’administrateur du site peut rétablir leur envoi.',

@@ -8,7 +8,7 @@ story(
   'four editions side by side, what is not known said so, nothing taken for zero',
   async ({ visitor }) => {
     const { text } = await visitor().get('/appels?type=labels');
-    for (const name of ['appel de 2014', 'Réseaux thématiques', 'appel de 2019', '2023-2025'])
+    for (const name of ['appel permanent', 'Réseaux thématiques', 'appel de 2019', '2023-2025'])
       assert.ok(text.includes(name), name);
     assert.match(text, /ce titre n’est pas officiellement un label/);
     assert.match(text, /jusqu’à 2025, pour tous/);

@@ -12,7 +12,7 @@ export const committeeWords = {
   },
   rehearsal: {
     fr: 'Séance d’essai : les membres sont fictifs.',
-    en: 'Rehearsal: the members are fictitious.',
+    en: 'Test: the members are fictitious.',
   },
   noJury: { fr: 'Aucun comité n’a été créé', en: 'No committee has been set up' },
   noJuryHint: {

@@ -54,9 +54,9 @@ export const labelWords = {
   },
   rehearsal: {
     fr: 'Candidature d’essai : elle sert à découvrir l’outil. Son contenu est fictif.',
-    en: 'Rehearsal: this application is for trying out the tool. Its content is made up.',
+    en: 'Test: this application is for trying out the tool. Its content is made up.',
   },
-  rehearsalBadge: { fr: 'Candidature d’essai (fictive)', en: 'Rehearsal (fictitious)' },
+  rehearsalBadge: { fr: 'Candidature d’essai (fictive)', en: 'Test (fictitious)' },
   historicalBadge: { fr: 'Candidature passée', en: 'Past application' },
   waived: { fr: 'Point non exigé', en: 'Item not required' },
   waivedBy: {

@@ -29,7 +29,7 @@ story('a label is notified with the template that its approvers previewed', asyn
 
   const edit = (body: string) => fills(office, `${templatesPath}/${awardTemplate}`, { body });
   await edit('Bonjour,\n\nBravo pour « {appel} ».');
-  const greeting = 'Bravo pour « Métropoles French Tech, appel de 2014 ».';
+  const greeting = 'Bravo pour « Métropoles French Tech, appel permanent ».';
   await handOn(world, 'labelled', { awardTemplate, refusalTemplate: 'fr-score', act: 'save' });
   const form = (await office.get(`${decided}/projet`)).form(writeDecisionWords.handOn);
   assert.equal(form.fields['awardTemplate'], awardTemplate);

@@ -109,7 +109,7 @@ export async function fillRehearsal(
     const saved = await saveProfile(ctx, await examplePerson(ctx, key), input);
     if (saved.ok || saved.refusals[0] !== 'PROFILE_CHANGED') check(saved);
   }
-  const title = { fr: 'Séance de répétition', en: 'Rehearsal meeting' };
+  const title = { fr: 'Séance d’essai', en: 'Test meeting' };
   const office = await examplePerson(ctx, 'programme-office');
   const preset = { id: exampleId('session/repetition'), slug: 'repetition' };
   check(await createSession(ctx, office, { title, call, sitsOn: null, standing: 'rehearsal' }, preset));

@@ -48,7 +48,7 @@ story('a new file begins with what was deposited last time, taken by a button', 
   const next = await openDraft(lead, 'Digital Grenoble 2027', '200040715');
   const question = `${next}/dossier/questions/projet`;
   const page = await lead.get(question);
-  assert.match(page.text, /Votre réponse précédente Digital Grenoble, répétition, version 1 .* Trois axes/);
+  assert.match(page.text, /Votre réponse précédente Digital Grenoble \(essai\), version 1 .* Trois axes/);
   assert.match(page.text, /Lire les \d autres réponses/);
   assert.equal(page.form('Enregistrer').fields['text'], '', 'nothing is taken silently');
   const taken = await lead.submit(page, 'Reprendre ce texte');

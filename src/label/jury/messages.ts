@@ -36,7 +36,7 @@ export const juryWords = {
     en: 'If left blank, the French title is used.',
   },
   standing: { fr: 'Nature', en: 'Type' },
-  rehearsal: { fr: 'Séance d’essai', en: 'Rehearsal' },
+  rehearsal: { fr: 'Séance d’essai', en: 'Test' },
   real: { fr: 'Séance réelle', en: 'Real meeting' },
   accepted: { fr: 'Experts ayant accepté', en: 'Experts who accepted' },
   conflicts: {
@@ -166,7 +166,7 @@ export const juryRefusals = {
   },
   OTHER_STANDING: {
     fr: 'Une séance d’essai n’accepte que des candidatures fictives. Une séance réelle n’accepte que des candidatures réelles.',
-    en: 'A rehearsal meeting accepts only fictitious applications. A real meeting accepts only real applications.',
+    en: 'A test meeting accepts only fictitious applications. A real meeting accepts only real applications.',
   },
   OTHER_GRID: {
     fr: 'Cette candidature répond à un autre appel, dont les critères ne sont pas ceux de cette séance.',

@@ -160,7 +160,7 @@ story('somebody invited in English reads, is refused and signs in English', asyn
     world,
     `select subject, body from people.outbox_message where recipient = 'signatory-1@exemple.invalid'`,
   )) as { subject: string; body: string }[];
-  assert.match(mail?.subject ?? '', /Request for a letter of support for .Digital Grenoble, rehearsal./);
+  assert.match(mail?.subject ?? '', /Request for a letter of support for .Digital Grenoble \(test\)./);
   const link = /http:\/\/localhost:3000(\/en\/lettres\/[\w-]{43})/.exec(mail?.body ?? '')?.[1] ?? '';
   const outsider = world.visitor();
   const page = await outsider.get(link);

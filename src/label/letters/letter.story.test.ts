@@ -21,7 +21,7 @@ story('an outsider reads who asks and what becomes of the data, writes, previews
   const { team, link } = await inviteLetter(world);
   const outsider = world.visitor();
   const page = await outsider.get(link);
-  assert.match(page.text, /L’équipe de la candidature « Digital Grenoble, répétition » invite Structure 1/);
+  assert.match(page.text, /L’équipe de la candidature « Digital Grenoble \(essai\) » invite Structure 1/);
   assert.match(page.text, /portée par Grenoble-Alpes Métropole/);
   assert.match(page.text, /Utilisation de vos données/);
   assert.match(page.text, /Votre nom n’est jamais publié/);
@@ -169,7 +169,7 @@ story(
     assert.equal(signed.status, 410);
     assert.match(signed.text, /Lien expiré/);
     for (const page of [unknown, revoked, signed])
-      assert.doesNotMatch(page.text, /Grenoble, répétition|Structure/);
+      assert.doesNotMatch(page.text, /Grenoble \(essai\)|Structure/);
     assert.deepEqual(await sqlOn(world, `select version from label.letter`), []);
   },
 );

@@ -4,8 +4,8 @@ import { wave } from './rules.ts';
 /** What the rehearsed candidatures say of themselves. Answers of a file are in the language of its team. */
 export const waveWords = {
   title: {
-    fr: (name: string) => `${name} (répétition)`,
-    en: (name: string) => `${name} (rehearsal)`,
+    fr: (name: string) => `${name} (essai)`,
+    en: (name: string) => `${name} (test)`,
   },
   about: wave.about,
   opened: wave.opened,

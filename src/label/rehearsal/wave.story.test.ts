@@ -12,7 +12,7 @@ story(
     const labels = (await world.visitor().get('/labels?au=2014-11-12')).root.querySelector('main')?.text;
     assert.ok(labels);
     const office = await world.enter('mandate/programme-office');
-    const list = await office.submit(await office.get('/instruction'), 'Répéter la vague de 2014');
+    const list = await office.submit(await office.get('/instruction'), 'Rejouer la vague de 2014');
     assert.match(list.text, /15 dossiers/);
     assert.equal(list.root.querySelectorAll('tbody tr').length, 15);
     assert.equal(list.text.match(/Déposée Candidature d’essai/g)?.length, 15);
@@ -23,7 +23,7 @@ story(
     assert.match(marseille.text, /9 600 entreprises, 35 500 emplois, 6,7 Md€.*https:\/\/www\.bpifrance\.fr/);
     const lille = await office.get('/candidatures/vague-2014-lille/depots/1');
     assert.doesNotMatch(lille.text, /selon/);
-    assert.match(lille.text, /Répétition : le dossier de 2014 n’a pas été publié/);
+    assert.match(lille.text, /Essai : le dossier de 2014 n’a pas été publié/);
     const seen = (await world.visitor().get('/candidatures/vague-2014-lille')).text;
     assert.match(seen, /ce qui arrive à cette candidature n’est pas arrivé/);
 
@@ -46,7 +46,7 @@ story(
   'each team has a lead whom « Entrer comme… » lists, and who sees their own file only',
   async (world) => {
     const office = await world.enter('mandate/programme-office');
-    await office.submit(await office.get('/instruction'), 'Répéter la vague de 2014');
+    await office.submit(await office.get('/instruction'), 'Rejouer la vague de 2014');
     const players = await world.visitor().get('/entrer-comme');
     const visitor = world.visitor();
     const inside = await visitor.submit(players, 'Entrer comme Porteur 3 (fictif)');
@@ -61,9 +61,9 @@ story('the wave is rehearsed once, by the office of a demonstration', async (wor
   for (const mandate of ['deciding-authority', 'territory-lead', 'expert'])
     assert.equal((await (await world.enter(`mandate/${mandate}`)).post('/instruction', {})).status, 404);
   const state = await world.enter('mandate/deciding-authority');
-  assert.doesNotMatch((await state.get('/instruction')).text, /Répéter la vague/);
+  assert.doesNotMatch((await state.get('/instruction')).text, /Rejouer la vague/);
   const office = await world.enter('mandate/programme-office');
   await office.post('/instruction', {});
   assert.match((await office.post('/instruction', {})).text, /15 dossiers/);
-  assert.doesNotMatch((await office.get('/instruction')).text, /Répéter la vague de 2014/);
+  assert.doesNotMatch((await office.get('/instruction')).text, /Rejouer la vague de 2014/);
 });

@@ -48,7 +48,7 @@ story(
     assert.deepEqual(
       rows.map((row) => [row[juryResultsWords.dossier.fr], ...heads.map((head) => row[head.fr])]),
       [
-        ['Digital Grenoble, répétition', '1', '4', '2', '2'],
+        ['Digital Grenoble (essai)', '1', '4', '2', '2'],
         ['Dossier 2', '2', '3', '0', '1'],
         ['Dossier 3', '', '', '', '0'],
       ],
@@ -215,7 +215,7 @@ story(
     assert.deepEqual(rows(await mission.get(address))[0]?.slice(0, 2), ['Dossier 2', '1']);
     const asked = await mission.get(`${address}?poids-C1=10&seuil=3,5&places=1`);
     assert.deepEqual(rows(asked), [
-      ['Digital Grenoble, répétition', '1', '3,86', '2', '1,8', 'serait retenu'],
+      ['Digital Grenoble (essai)', '1', '3,86', '2', '1,8', 'serait retenu'],
       ['Dossier 2', '2', '2,29', '1', '2,8', 'sous le seuil'],
       ['Dossier 3', '–', '–', '–', '–', 'sans avis'],
     ]);

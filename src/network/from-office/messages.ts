@@ -6,6 +6,6 @@ export const fromOfficeWords = {
     en: (paid: string, committed: string) => `${paid} paid of ${committed}`,
   },
   recovered: { fr: (amount: string) => `${amount} remboursés`, en: (amount: string) => `${amount} repaid` },
-  rehearsal: { fr: 'comptes d’essai', en: 'rehearsal accounts' },
+  rehearsal: { fr: 'comptes d’essai', en: 'test accounts' },
   accelerator: { fr: 'Accélérateur', en: 'Accelerator' },
 } as const;

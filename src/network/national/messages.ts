@@ -127,8 +127,8 @@ export const nationalWords = {
     en: 'End dates are those planned on that day, before any extension.',
   },
   realOnly: {
-    fr: 'Cette page ne compte pas les labels fictifs ni ceux des répétitions.',
-    en: 'This page leaves out fictitious labels and those of rehearsals.',
+    fr: 'Cette page ne compte pas les labels fictifs ni ceux des essais.',
+    en: 'This page leaves out fictitious labels and those of tests.',
   },
   today: { fr: 'Voir le réseau aujourd’hui', en: 'See today’s network' },
   offMap: {

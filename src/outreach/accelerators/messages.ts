@@ -5,7 +5,7 @@ export const acceleratorWords = {
     en: 'These figures do not prove that the companies’ results are due to public funding or to the accelerator.',
   },
   real: { fr: 'Argent public reçu', en: 'Public money received' },
-  rehearsal: { fr: 'Répétition : aides fictives', en: 'Rehearsal: fictitious awards' },
+  rehearsal: { fr: 'Essai : aides fictives', en: 'Test: fictitious awards' },
   moneyNote: {
     fr: 'Aides attribuées au SIREN de cette organisation dans le grand livre de ce site, au {day}. Les aides d’autres financeurs ne sont pas connues. Engagé : montant attribué, annulations déduites. Payé : montant effectivement versé.',
     en: 'Awards recorded for this organisation’s SIREN in this site’s ledger as of {day}. Awards from other funders are not known. Committed: awarded, less cancellations. Paid: actually paid out.',

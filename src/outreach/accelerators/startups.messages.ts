@@ -1,6 +1,6 @@
 export const outcomeWords = {
   title: { fr: 'Ce que sont devenues ses start-up', en: 'How its startups have done' },
-  rehearsal: { fr: 'Répétition : cette liste est fictive.', en: 'Rehearsal: this list is fictitious.' },
+  rehearsal: { fr: 'Essai : cette liste est fictive.', en: 'Test: this list is fictitious.' },
   named: { fr: 'Nommées dans ses rapports', en: 'Named in its reports' },
   grown: { fr: 'Ont grandi', en: 'Grew' },
   funded: { fr: 'Ont levé des fonds', en: 'Raised funds' },

@@ -5,7 +5,7 @@ import { missionPath } from '../core/access.rules.ts';
 import { missionsJoinedBy } from './queries.ts';
 
 const joined: Said = { fr: 'Mission à l’étranger', en: 'Mission abroad' };
-const rehearsal: Said = { fr: 'comptes d’essai', en: 'rehearsal accounts' };
+const rehearsal: Said = { fr: 'comptes d’essai', en: 'test accounts' };
 
 /** For an organisation's history: the missions whose delegation it is in, which are public. */
 export const missionHistory: HistorySource = async ({ ctx, lang }, subject) =>

@@ -153,8 +153,8 @@ export const pressWords = {
   download: { fr: 'Télécharger en français (PDF)', en: 'Download in English (PDF)' },
   drawn: { fr: 'Données de l’annuaire au {day}.', en: 'Directory data as of {day}.' },
   rehearsal: {
-    fr: 'Répétition : cette mission est fictive.',
-    en: 'Rehearsal: this mission is fictitious.',
+    fr: 'Essai : cette mission est fictive.',
+    en: 'Test: this mission is fictitious.',
   },
   figures: { fr: 'Le territoire en chiffres', en: 'The territory in figures' },
   counted: {

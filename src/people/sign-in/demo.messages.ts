@@ -39,16 +39,16 @@ export const suggestions: Readonly<Record<Role, Said>> = {
     en: 'Look at your company’s page, its history and the open calls.',
   },
   council_secretariat: {
-    fr: 'À la première séance de répétition, les sièges 119 à 124 sont vides. Notez une arrivée, puis un pouvoir.',
-    en: 'Seats 119 to 124 are empty at the first rehearsal meeting. Record an arrival, then a proxy.',
+    fr: 'À la première séance d’essai, les sièges 119 à 124 sont vides. Notez une arrivée, puis un pouvoir.',
+    en: 'Seats 119 to 124 are empty at the first test meeting. Record an arrival, then a proxy.',
   },
   council_president: {
-    fr: 'Le quorum est atteint : ouvrez la première séance de répétition, et mettez un point aux voix.',
-    en: 'There is a quorum: open the first rehearsal meeting, and put an item to the vote.',
+    fr: 'Le quorum est atteint : ouvrez la première séance d’essai, et mettez un point aux voix.',
+    en: 'There is a quorum: open the first test meeting, and put an item to the vote.',
   },
   council_member: {
-    fr: 'Un scrutin est ouvert à la séance de répétition n° 2 : votez.',
-    en: 'A vote is open at rehearsal meeting no. 2: cast yours.',
+    fr: 'Un scrutin est ouvert à la séance d’essai n° 2 : votez.',
+    en: 'A vote is open at test meeting no. 2: cast yours.',
   },
   programme_office: {
     fr: 'Déclarez complet le dossier qui vient d’arriver, puis comparez les territoires du réseau.',

@@ -43,7 +43,7 @@ story(
   'each role offers one person and what to try; the others are folded, and can still be entered',
   async (world) => {
     const office = await world.enter('mandate/programme-office');
-    await office.submit(await office.get('/instruction'), 'Répéter la vague de 2014');
+    await office.submit(await office.get('/instruction'), 'Rejouer la vague de 2014');
     const visitor = world.visitor();
     const choice = await visitor.get('/en/entrer-comme');
     choice.shows(...exampleRoles.map((role) => suggestions[role]));

@@ -98,7 +98,7 @@ export const threadWords = {
   not_adopted: { fr: 'Délibération non adoptée', en: 'Not adopted' },
   noted: { fr: 'Prise d’acte', en: 'Noted' },
   appointed: { fr: 'Nomination', en: 'Appointment' },
-  rehearsal: { fr: ' (séance d’essai)', en: ' (rehearsal)' },
+  rehearsal: { fr: ' (séance d’essai)', en: ' (test)' },
   noVote: { fr: 'Aucune délibération publique.', en: 'No public resolution.' },
   noDecision: { fr: 'Aucune décision publiée.', en: 'No published decision.' },
   noCommitment: { fr: 'Aucun engagement publié.', en: 'No published commitment.' },

@@ -32,7 +32,7 @@ export const resultWords = {
   },
   declared: { fr: 'sur déclaration', en: 'self-reported' },
   fictitious: { fr: 'fictif', en: 'fictitious' },
-  rehearsal: { fr: 'Répétition : chiffres fictifs', en: 'Rehearsal: fictitious figures' },
+  rehearsal: { fr: 'Essai : chiffres fictifs', en: 'Test: fictitious figures' },
   asOf: { fr: (day: string) => `Situation au ${day}`, en: (day: string) => `As of ${day}` },
   year: { fr: 'Année', en: 'Year' },
   show: { fr: 'Afficher', en: 'Show' },

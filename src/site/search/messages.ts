@@ -48,5 +48,5 @@ export const searchPageWords = {
   restricted: { fr: 'Non public', en: 'Not public' },
   closed: { fr: 'Activité terminée', en: 'Closed' },
   cancelled: { fr: 'Annulé', en: 'Cancelled' },
-  rehearsal: { fr: 'Répétition', en: 'Rehearsal' },
+  rehearsal: { fr: 'Essai', en: 'Test' },
 } as const;

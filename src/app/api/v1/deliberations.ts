@@ -57,7 +57,7 @@ export const deliberationResource: Resource = declareResource<ApiRecord, Filters
       shape: deliberationShape.shape.standing,
       said: {
         fr: 'Délibération réelle, historique ou d’essai',
-        en: 'Real, historical or from a rehearsal',
+        en: 'Real, historical or from a test',
       },
     },
   },
