@@ -158,6 +158,7 @@ for (const runs of ['Un territoire', 'Un programme'])
     await lead.submit('Publier', { 'Titre en français': 'Bonjour', 'Texte en français': 'Du Léon' });
     await lead.open('/territoires/leon/territoire/identite');
     await lead.submit('Enregistrer', { 'Nom du site': 'Léon Tech' });
+    await lead.open('/territoires/leon');
     lead.sees('Léon Tech', 'Le Léon innove', 'Du Léon');
     const visitor = world.visitor();
     for (const path of ['', '/actualites/bonjour', '/actualites.atom']) {

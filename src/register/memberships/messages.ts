@@ -124,8 +124,8 @@ export const memberWords = {
   importFirst: { fr: 'Reprendre une liste d’adhérents', en: 'Start from a list of members' },
   empty: { fr: 'Aucune adhésion pour cette année', en: 'No memberships for this year' },
   emptyHint: {
-    fr: 'Ajoutez une adhésion, importez un tableur ou un export HelloAsso, ou renouvelez celles de l’année précédente.',
-    en: 'Add a membership, import a spreadsheet or a HelloAsso export, or renew last year’s memberships.',
+    fr: 'Ajoutez une adhésion, importez un tableur ou un export HelloAsso, ou renouvelez celles de l’année précédente. L’adhésion en ligne s’ouvre dans les réglages.',
+    en: 'Add a membership, import a spreadsheet or a HelloAsso export, or renew last year’s memberships. You can open online membership in the settings.',
   },
   allRenewed: { fr: 'Aucune adhésion à renouveler', en: 'No memberships to renew' },
   allRenewedHint: {

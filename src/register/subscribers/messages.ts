@@ -75,8 +75,8 @@ export const subscribeSettingsWords = {
   settings: { fr: 'Réglages', en: 'Settings' },
   isOpen: { fr: 'Ouvrir les inscriptions', en: 'Open sign-ups' },
   isOpenHint: {
-    fr: 'Un lien apparaît sur l’accueil et en pied de page, et une case sur les inscriptions aux événements. Le site doit envoyer des courriels.',
-    en: 'A link appears on the home page and in the footer, and a box on event registrations. The site must send email.',
+    fr: 'L’inscription est proposée sur « Nous rejoindre », dans les actualités et sur les inscriptions aux événements. Le site doit envoyer des courriels.',
+    en: 'Sign-up is offered on “Join us”, in the news and on event registrations. The site must send email.',
   },
   profiles: { fr: 'Profils proposés', en: 'Choices for “You are”' },
   profilesHint: {

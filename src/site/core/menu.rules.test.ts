@@ -27,6 +27,12 @@ test('the menu holds six entries at most, whatever the instance runs', () => {
   }
 });
 
+test('the home page stays in a menu that empty sections leave short', () => {
+  const sections = sectionsOf(['territory'], false, undefined, true);
+  assert.ok(leftOutOfMenu(sections).includes('/'));
+  assert.ok(!leftOutOfMenu(sections, ['/champions']).includes('/'));
+});
+
 test('a section that leaves the menu is marked under its parent', () => {
   const menu = shownEntries(arranged(defaultMenu(sectionsOf(activities, true))));
   assert.deepEqual(

@@ -189,10 +189,13 @@ const leaveFirst = [
 ];
 
 /** The paths of the sections that the main menu leaves out by default, so that it has six at most. */
-export function leftOutOfMenu(sections: readonly MenuEntry[]): string[] {
-  return leaveFirst
+export function leftOutOfMenu(sections: readonly MenuEntry[], emptyPaths: readonly string[] = []): string[] {
+  const left = leaveFirst
     .filter((path) => sections.some((section) => section.path === path))
     .slice(0, Math.max(0, sections.length - menuSize));
+  const shown = sections.filter(({ path }) => !left.includes(path) && !emptyPaths.includes(path));
+  // The home page does not give its place to sections that are still empty.
+  return shown.length < menuSize ? left.filter((path) => path !== '/') : left;
 }
 
 /** What the footer offers after the sections and the team's pages. */

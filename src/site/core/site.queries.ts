@@ -256,7 +256,8 @@ export function offeredEntries(
   const present = siteSections(state, territory);
   const isFooter = menu === 'footer';
   // Once the team has arranged the menu, a new section no longer pushes another out.
-  const leftOut = isFooter || identityOf(state, territory).menus?.header ? [] : leftOutOfMenu(present);
+  const leftOut =
+    isFooter || identityOf(state, territory).menus?.header ? [] : leftOutOfMenu(present, emptyPaths);
   const entryOf = (entry: MenuEntry, isHidden = leftOut.includes(entry.path)): OfferedEntry => {
     const filled = emptyPaths.includes(entry.path) ? 'empty' : 'shown';
     return { ...entry, key: entry.path, state: isHidden ? 'hidden' : filled };

@@ -34,7 +34,7 @@ const totals: Draw = async (visit) => {
 
 const map: Draw = async (visit) => {
   const w = inLang(highlightWords, visit.lang);
-  const body = await mapOverview(visit);
+  const body = visit.site.emptyPaths?.includes('/acteurs') ? null : await mapOverview(visit);
   return body && { title: w.map, body, more: { path: '/acteurs/carte', label: w.openMap } };
 };
 

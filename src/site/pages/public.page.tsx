@@ -54,7 +54,8 @@ export function Hero(props: Props & { readonly signature: Said | undefined }): V
   const photo = heading.images?.[0];
   const illustration = photo ? 'photo' : (heading.illustration ?? 'waves');
   const { story, joinPath } = visit.site;
-  const links = offeredLinks(props);
+  const isDirectoryEmpty = visit.site.emptyPaths?.includes('/acteurs');
+  const links = offeredLinks(props).filter(({ address }) => !(isDirectoryEmpty && address === '/acteurs'));
   const room = heroButtonsMax - (story ? 1 : 0);
   const join = joinPath && !links.some(({ address }) => joinPath.endsWith(address));
   const buttons = [...links, ...(join ? [{ label: frameWords.join, address: joinPath }] : [])].slice(0, room);

@@ -18,8 +18,8 @@ export const settingsWords = {
   runs: { fr: 'Que gérez-vous ?', en: 'What do you run?' },
   territory: { fr: 'Un territoire', en: 'A territory' },
   territoryHint: {
-    fr: 'Un annuaire des organisations, des chiffres clés et un site public.',
-    en: 'A directory of organisations, key figures and a public site.',
+    fr: 'Pour une association ou une communauté : un annuaire, des adhérents, des chiffres clés et un site public.',
+    en: 'For an association or a community: a directory, members, key figures and a public site.',
   },
   programme: { fr: 'Un programme', en: 'A programme' },
   programmeHint: {
@@ -27,7 +27,10 @@ export const settingsWords = {
     en: 'You publish calls, review applications and award labels or funding. Leave this unticked if you only apply to calls.',
   },
   council: { fr: 'Un conseil', en: 'A council' },
-  councilHint: { fr: 'Des séances, des votes, des délibérations.', en: 'Meetings, votes and resolutions.' },
+  councilHint: {
+    fr: 'L’assemblée d’une collectivité : séances, votes et délibérations.',
+    en: 'A local authority’s council: meetings, votes and resolutions.',
+  },
   programmeAreas: { fr: 'Que fait votre programme ?', en: 'What does your programme do?' },
   areas: { fr: 'De quoi avez-vous besoin ?', en: 'What do you need?' },
   areasHint: {

@@ -125,6 +125,8 @@ onEmpty(
     assert.deepEqual(menuOf(anna), ['Accueil', 'Le territoire', 'Actualités', 'Nous rejoindre']);
     await anna.open('/territoire/identite');
     await anna.submit('Enregistrer', { 'Nom du site': 'Trégor', Logo: logo });
+    assert.equal(anna.path, '/territoire/identite');
+    await anna.open('/');
     anna.sees('Trégor', 'Le conseil siège.');
     assert.equal(
       (await listOrganisations(world.ctx)).find((one) => one.kind === 'territory')?.name,

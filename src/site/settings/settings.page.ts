@@ -1,5 +1,6 @@
 import { h } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
+import { ok } from '#kit/base/result.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
@@ -76,6 +77,7 @@ export const identityScreens: ActScreens = fieldScreens({
     identity: identityFields(lang, links),
     removeLogo: ask.tick(settingsWords.removeLogo).askedIf(logo !== undefined),
     file: logoField,
+    stay: ask.hidden(),
   }),
   page: (visit, identity) => {
     const { lang } = visit;
@@ -85,18 +87,21 @@ export const identityScreens: ActScreens = fieldScreens({
       button: w.save,
       crumbs: [{ path: '/mon-espace', label: frameWords.workspace[lang] }],
       side: h(SitePreview, { visit, href: visit.href(menuPaths.preview) }),
+      hidden: { stay: 'yes' },
       saved: { identity },
       newerFields: [['hidesName'], ['address']],
     };
   },
-  act: async ({ ctx, viewer }, before, { values: { identity, removeLogo, file } }) => {
+  act: async ({ ctx, viewer }, before, { values: { identity, removeLogo, file, stay } }) => {
     const kept = removeLogo ? undefined : before.logo;
     const logo = file ? await storeLogo(ctx, file) : kept;
-    return saveIdentity(ctx, viewer, { ...identity, logo, menus: before.menus });
+    const saved = await saveIdentity(ctx, viewer, { ...identity, logo, menus: before.menus });
+    return saved.ok ? ok(stay !== '') : saved;
   },
   refusals: siteRefusals,
   files: logoLimits,
-  next: () => '/',
+  // The page stays beside its preview. A program's post leads home.
+  next: (stays) => (stays ? '/territoire/identite' : '/'),
 });
 
 /** GET /logos/:hash: a logo in use, and no other stored file. */
