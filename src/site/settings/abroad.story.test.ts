@@ -9,6 +9,7 @@ import { decideAll } from '../../../test/harness/inbox-steps.ts';
 import { setUpWith } from '../../../test/harness/site-steps.ts';
 import { storedRow } from '../../../test/harness/stored.ts';
 import { onEmpty, onPeople } from '../../../test/harness/world.ts';
+import { editorWords } from '../core/editor.messages.ts';
 import { pages } from '../core/page.rules.ts';
 import { siteWords } from '../posts/messages.ts';
 
@@ -62,6 +63,7 @@ onPeople('public forms read a town in the territory’s country', async (world) 
 onPeople('a text in English alone is shown on both sites, and marked as English', async (world) => {
   const team = await world.enter('mandate/territory-lead');
   await saveForm(team, `${pages.home.editor}/ajouter/text`, { titleEn: 'Board', textEn: 'Nine volunteers.' });
+  await team.send((await team.get(pages.home.editor)).form(editorWords.publish));
   const post = { titleEn: 'Launch party', bodyEn: 'Join us on the roof for our first evening.' };
   await team.post('/actualites/nouvelle', { ...post, once: crypto.randomUUID() });
   for (const [path, title] of [
