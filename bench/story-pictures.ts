@@ -1,4 +1,5 @@
 // The README's pictures of the example's story, taken while `story.ts` plays it.
+import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import sharp from 'sharp';
@@ -33,7 +34,31 @@ const pictures: Readonly<Record<string, readonly Picture[]>> = {
   ],
 };
 
+const dossierPages = [1, 3, 4, 5];
+const sheet = { width: 480, height: 679, gap: 16 };
+
+/** Pages of the typeset dossier, side by side. Needs Poppler's `pdftoppm`. */
+async function takeDossierPicture(current: Page, folder: string): Promise<void> {
+  const { width, height, gap } = sheet;
+  const address = new URL(`/en${applicationPath}/dossier.pdf`, current.url()).href;
+  const pdf = await (await current.request.get(address, { timeout: 120_000 })).body();
+  const sheets = dossierPages.map((number, rank) => {
+    const options = `-png -f ${number} -l ${number} -scale-to-x ${width} -scale-to-y ${height} -`.split(' ');
+    return {
+      input: execFileSync('pdftoppm', options, { input: pdf }),
+      left: gap + rank * (width + gap),
+      top: gap,
+    };
+  });
+  const size = { width: gap + sheets.length * (width + gap), height: height + 2 * gap };
+  await sharp({ create: { ...size, channels: 3, background: '#dde4e7' } })
+    .composite(sheets)
+    .jpeg({ quality: 80, mozjpeg: true })
+    .toFile(join(folder, 'dossier.jpg'));
+}
+
 export async function takeReadmePicture(current: Page, screen: string, folder: string): Promise<void> {
+  if (screen === 'dossier-done') await takeDossierPicture(current, folder);
   for (const { file, height, path, isSignedIn } of pictures[screen] ?? []) {
     const context = current.context();
     const visitor = path && !isSignedIn ? await context.browser()?.newContext({ locale: 'en' }) : null;

@@ -82,6 +82,6 @@ story('an accelerator’s page shows its awards beside the public facts of its c
 
   await sqlOn(world, `update register.actor set siren = '000000117' where slug = 'grain-incubateur'`);
   const paid = await read('grain-incubateur');
-  assert.match(paid, /no awards for this SIREN.*Rehearsal: fictitious awards/);
+  assert.match(paid, /no awards for this SIREN.*Test: fictitious awards/);
   assert.match(paid, /Un programme pour le matériel Equity, .* €400,000 €250,000/);
 });

@@ -53,7 +53,7 @@ story(
     assert.match(page.text, /Membres en exercice 124[^0-9]*Quorum requis 63[^0-9]*Présents 69/);
     assert.doesNotMatch(page.text, /Suffrages exprimés|Votants|nombre de voix|Pour 0/);
     const english = await world.visitor().get(`/en${act}`);
-    assert.match(english.text, /The council takes note of "Approval of the minutes \(rehearsal\)"\./);
+    assert.match(english.text, /The council takes note of "Approval of the minutes \(test\)"\./);
     assert.match(english.text, /No vote: this item was not put to the vote/);
 
     const followed = await world.visitor().get(play.base);
