@@ -299,10 +299,17 @@ test('the story is played from the home page on a phone: in order, out of order 
     const bar = await page.locator('.story-bar').boundingBox();
     assert.ok(bar && bar.height < 844 / 5, `the bar after ${key} is ${bar?.height} px high`);
     const last = await lastEntry(world);
-    assert.equal((await post(key)).status(), 303);
+    assert.equal((await post(key === 'score' ? 'decision' : key)).status(), 303);
     assert.deepEqual(await lastEntry(world), last, `${key} a second time`);
   }
   await page.locator('.story-bar [data-story-end]').waitFor();
+  // The score is read in another role, so its second post signs in, and writes nothing else.
+  const last = await lastEntry(world);
+  assert.equal((await post('score')).status(), 303);
+  assert.deepEqual(
+    (await lastEntries(world, 2)).filter(({ event }) => event !== 'session.opened'),
+    [last],
+  );
   assert.deepEqual(complaints.splice(0), []);
 });
 
