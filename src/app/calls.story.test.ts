@@ -264,8 +264,7 @@ onEmpty('the manager’s home shows the call’s next step, not a task for each 
 
 story('the example says why its call of 2014 is open', async (world) => {
   const citizen = world.visitor();
-  for (const path of ['/appels', '/en/appels/french-tech-2014'])
+  for (const path of ['/appels', '/en/appels/french-tech-2014', '/'])
     (await citizen.get(path)).shows(words.keptOpen);
   assert.ok((await citizen.get('/appels.atom')).body.includes(words.keptOpen.fr));
-  (await world.visitor().get('/')).lacks(words.keptOpen);
 });

@@ -30,6 +30,7 @@ import {
   territoryWords,
   youngestCompanies,
 } from '#register/public.ts';
+import type { Section } from '../core/page.rules.ts';
 import { highlightWords } from './highlights.messages.ts';
 import { companiesAmong, companiesShown, latestRounds, leadingCompanies } from './highlights.rules.ts';
 
@@ -51,7 +52,7 @@ interface Shown {
 }
 
 /** The active companies of the latest cohort, those with a logo first, then by funds raised. Without one, the companies that raised most or employ most. */
-export async function champions(visit: Visit): Promise<Highlight | null> {
+export async function champions(visit: Visit, { text }: Section): Promise<Highlight | null> {
   const { ctx } = visit;
   const w = inLang(highlightWords, visit.lang);
   const day = civilDay(ctx.now());
@@ -64,20 +65,16 @@ export async function champions(visit: Visit): Promise<Highlight | null> {
     const shown = members
       .toSorted((a, b) => Number(!a.logo) - Number(!b.logo) || raised(b) - raised(a))
       .slice(0, companiesShown);
-    const isInvented = shown.every(({ actor }) => isFictitiousName(actor.name));
+    // The section's own text may say once what each name would repeat.
+    const isSaid =
+      /ficti/.test(text?.[visit.lang] ?? '') && shown.every((one) => isFictitiousName(one.actor.name));
     const unmarked = shown.map((one) => ({
       ...one,
       actor: { ...one.actor, name: withoutFictitiousMark(one.actor.name) },
     }));
-    const cards = await companyCards({ visit, companies: isInvented ? unmarked : shown, first: 'round' });
     return {
       title: w.champions,
-      body: (
-        <>
-          {isInvented && <p data-fictitious>{w.invented}</p>}
-          {cards}
-        </>
-      ),
+      body: await companyCards({ visit, companies: isSaid ? unmarked : shown, first: 'round' }),
       more: { path: '/champions', label: w.allChampions },
     };
   }

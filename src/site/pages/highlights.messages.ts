@@ -10,10 +10,6 @@ export const highlightWords = {
   directory: { fr: 'Tout l’annuaire', en: 'Full directory' },
   map: { fr: 'Sur la carte', en: 'On the map' },
   openMap: { fr: 'Ouvrir la carte', en: 'Open the map' },
-  invented: {
-    fr: 'Ces entreprises et leurs chiffres sont fictifs.',
-    en: 'These companies and their figures are fictitious.',
-  },
   rounds: { fr: 'Dernières levées de fonds', en: 'Latest funding rounds' },
   events: { fr: 'Prochains événements', en: 'Upcoming events' },
   agenda: { fr: 'Tout l’agenda', en: 'All events' },

@@ -29,7 +29,7 @@ story(
     assert.deepEqual(kindsOn(home), ['champions', 'totals', 'calls', 'map', 'events', 'posts', 'join']);
     assert.equal(home.root.querySelector('[data-kind=events] li a')?.getAttribute('lang'), 'fr');
     assert.ok(home.root.querySelector('[data-kind=champions] img.logo'));
-    assert.ok(home.root.querySelector('[data-kind=champions] [data-fictitious]'));
+    assert.match(home.root.querySelector('[data-kind=champions]')?.text ?? '', /ficti/);
     assert.doesNotMatch(home.root.querySelector('[data-kind=champions] ul')?.text ?? 'fictive', /ficti/);
     for (const path of [
       '/programme',

@@ -235,11 +235,7 @@ async function drawPage(visit: Visit, shown: Page, layout: PageLayout, edits: bo
     editor: edits ? editorPath(visit, shown) : null,
   };
   const calls = name === 'home' ? await listOpenCalls(visit.ctx, [...callListings, nationalListing]) : [];
-  const drawn = await drawSections(
-    visit,
-    sections,
-    <OpenCalls visit={visit} calls={calls.filter((one) => !one.isRehearsal)} />,
-  );
+  const drawn = await drawSections(visit, sections, <OpenCalls visit={visit} calls={calls} />);
   const about = {
     title: heading.title?.[visit.lang] ?? visit.site.identity.name,
     description: (heading.lead ?? signature)?.[visit.lang] ?? visit.site.identity.name,
