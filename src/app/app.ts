@@ -7,6 +7,7 @@ import { dataDeclarations } from '#app/data.ts';
 import { wasSubmitted } from '#journal/once.ts';
 import { journalHead } from '#journal/public.ts';
 import { addressIn, type Lang, languages } from '#kit/base/i18n.ts';
+import { goFirst } from '#kit/base/sequence.ts';
 import { readTogether, shareNext } from '#kit/base/shared-reads.ts';
 import type { Author, Ctx } from '#kit/context/ctx.ts';
 import type { RunningJob } from '#kit/context/running-job.ts';
@@ -314,8 +315,10 @@ function respond(
     });
     return unavailableAnswer(route, visit, sameOrigin(request), cause);
   };
-  const work = (job?: RunningJob): Promise<Response> =>
-    answer(shared, route, lang, request, params, job).catch(fail);
+  const work = (job?: RunningJob): Promise<Response> => {
+    const response = answer(shared, route, lang, request, params, job).catch(fail);
+    return route.path.startsWith('/connexion') ? goFirst(response) : response;
+  };
   if (!mayBeJob(route, parts.live, parts.database)) return work();
   const visit = visitWith(parts, nobody, lang, request, params, inDemo(parts, request, info));
   return answerAsJob({ route, visit, database: parts.database, delays: parts.jobDelays, work, fail });

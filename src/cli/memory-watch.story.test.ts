@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { sql } from 'kysely';
-import { setRoomMaker } from '#kit/base/memory-room.ts';
+import { dropUnusedValues, setRoomMaker } from '#kit/base/memory-room.ts';
 import { stopTitles } from '#kit/http/messages.ts';
+import { countWork } from '../../test/harness/count-work.ts';
 import { save } from '../../test/harness/table-steps.ts';
 import { onPeople } from '../../test/harness/world.ts';
 
@@ -26,8 +27,27 @@ onPeople('short of memory, a large page is refused, and the workspace still open
     );
     // It reads no row for each company.
     (await lead.get('/mon-espace')).withStatus(200).shows('502');
+    // There is room once the request has let go of its lists, and everything was dropped.
+    let isEmptied = false;
+    setRoomMaker((bytes) => {
+      isEmptied ||= bytes === Infinity;
+      return isEmptied;
+    });
+    (await lead.get('/acteurs/tableau')).withStatus(200);
   } finally {
     setRoomMaker(null);
   }
   (await world.visitor().get('/acteurs/tableau')).withStatus(200);
+});
+
+onPeople('the sign-in page reads no more after the caches were dropped', async (world) => {
+  await save(await world.enter('mandate/territory-lead'), [null, { name: 'Arvelune', kind: 'sme' }]);
+  const connection = await world.source.acquire();
+  world.source.release(connection);
+  const open = async (): Promise<number> =>
+    (await countWork(connection, () => world.visitor().get('/connexion'))).statements;
+  await open();
+  const usual = await open();
+  dropUnusedValues(0);
+  assert.equal(await open(), usual);
 });

@@ -34,6 +34,22 @@ export function requireRoom(rows: number, bytesEach = 150): void {
   if (rows >= manyRows && makeRoom?.(rows * bytesEach) === false) throw new MemoryShort();
 }
 
+/**
+ * Runs a read again from an empty heap if it is refused. While it held a cached list, all that earlier requests had memoized
+ * for that list stayed in memory too.
+ */
+export async function retryWithRoom<Value>(read: () => Value | Promise<Value>): Promise<Value> {
+  try {
+    return await read();
+  } catch (error) {
+    if (!(error instanceof MemoryShort)) throw error;
+  }
+  // A weak reference holds its value until the end of the turn in which it was read.
+  await new Promise((resolve) => setTimeout(resolve));
+  makeRoom?.(Infinity);
+  return read();
+}
+
 /** Holds values that can be computed or read again, and gives them up when memory is short. */
 export interface DroppingStore {
   /** Forgets the values that were last asked for at or before this time, by `performance.now()`. */

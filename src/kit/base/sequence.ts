@@ -1,5 +1,6 @@
 // Lists that may be too long for memory, and are read again each time they are iterated.
 import { setImmediate } from 'node:timers/promises';
+import { within } from './within.ts';
 
 /** What a rule may ask of a list, whether it is an array or a `LazySequence`. */
 export interface Sequence<Item> extends Iterable<Item> {
@@ -127,6 +128,23 @@ export function withFewerRepeats(texts: Iterable<string>): LazySequence<string> 
 }
 
 const busyMsMax = 20;
+/** The request may itself be waiting for the work that pauses. */
+const goFirstMsMax = 2_000;
+const goingFirst = new Set<Promise<unknown>>();
+
+/** For a request of many short statements, each of which would otherwise wait for a turn of every long computation. */
+export function goFirst<Value>(answer: Promise<Value>): Promise<Value> {
+  const over = within(goFirstMsMax, Promise.allSettled([answer]));
+  goingFirst.add(over);
+  over.then(() => goingFirst.delete(over));
+  return answer;
+}
+
+/** Lets other requests be served, and waits for those given to `goFirst`. */
+export async function pause(): Promise<void> {
+  await setImmediate();
+  await Promise.all(goingFirst);
+}
 
 /** For a long loop: other requests are served between two items. */
 export async function* withPauses<Item>(items: Iterable<Item>): AsyncGenerator<Item, void, undefined> {
@@ -134,7 +152,7 @@ export async function* withPauses<Item>(items: Iterable<Item>): AsyncGenerator<I
   for (const item of items) {
     yield item;
     if (performance.now() - since < busyMsMax) continue;
-    await setImmediate();
+    await pause();
     since = performance.now();
   }
 }

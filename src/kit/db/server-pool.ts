@@ -2,7 +2,7 @@
 // migrations are long: while one is waited for, a separate connection checks that the server is alive.
 import pg from 'pg';
 import { DatabaseUnavailable } from './database-error.ts';
-import { cut, findPrimary, NoAnswer, NoStandby, primaryStart } from './server-probe.ts';
+import { afterLimit, cut, findPrimary, NoAnswer, NoStandby, primaryStart } from './server-probe.ts';
 
 const tickMs = 250;
 /** A wait of this many ticks starts a probe. With `probeLimitMs`, a silent server is given up within four seconds. */
@@ -17,7 +17,9 @@ const idleMs = 60_000;
 /** The pool's own time limit would also count the wait for a free connection, which is no failure. `sendAhead` needs `pipeline`. */
 class TimedClient extends pg.Client {
   constructor(config?: pg.ClientConfig) {
-    super({ ...config, connectionTimeoutMillis: connectLimitMs, pipeline: true });
+    super({ ...config, pipeline: true });
+    const timer = afterLimit(connectLimitMs, (reason) => cut(this, reason)).unref();
+    for (const event of ['connect', 'end'] as const) this.once(event, () => clearInterval(timer));
   }
 }
 

@@ -34,6 +34,14 @@ export async function primaryStart(client: pg.ClientBase): Promise<string> {
   return rows[0].started;
 }
 
+/** Counted in ticks: time during which this process was blocked is not held against the server. Clear the interval afterwards. */
+export function afterLimit(limitMs: number, giveUp: (reason: NoAnswer) => void): NodeJS.Timeout {
+  let ticks = 10;
+  return setInterval(() => {
+    if (--ticks === 0) giveUp(new NoAnswer(`PostgreSQL did not answer within ${limitMs / 1000} s`));
+  }, limitMs / 10);
+}
+
 /** Asks every host on a new connection, and answers the first that takes writes. */
 export async function findPrimary(url: string, limitMs: number): Promise<Primary> {
   const clients: pg.Client[] = [];
@@ -44,16 +52,10 @@ export async function findPrimary(url: string, limitMs: number): Promise<Primary
     await refuseBlockedCommits(client);
     return { url: one, startedAt: await primaryStart(client) };
   };
-  let timer: NodeJS.Timeout | undefined;
-  // Counted in ticks: time during which this process was blocked is not held against the server.
-  const late = new Promise<never>((_, reject) => {
-    let ticks = 10;
-    timer = setInterval(() => {
-      if (--ticks === 0) reject(new NoAnswer(`PostgreSQL did not answer within ${limitMs / 1000} s`));
-    }, limitMs / 10);
-  });
+  const late = Promise.withResolvers<never>();
+  const timer = afterLimit(limitMs, late.reject);
   try {
-    return await Promise.race([Promise.any(urlsOf(url).map(ask)), late]);
+    return await Promise.race([Promise.any(urlsOf(url).map(ask)), late.promise]);
   } catch (error) {
     if (!(error instanceof AggregateError)) throw error;
     throw (

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { addressIn, type Lang } from '../base/i18n.ts';
-import { MemoryShort } from '../base/memory-room.ts';
+import { MemoryShort, retryWithRoom } from '../base/memory-room.ts';
 import { QueueFull, runForVisitor } from '../base/visitor-work.ts';
 import type { Ctx } from '../context/ctx.ts';
 import { splitScope } from '../context/scope.ts';
@@ -93,8 +93,9 @@ function isVisitor({ mandates }: Viewer): boolean {
 }
 
 function runPage(route: Route, visit: Visit): Response | Promise<Response> {
-  const isForVisitor = route.method === 'GET' && route.gate.kind === 'public' && isVisitor(visit.viewer);
-  return isForVisitor ? runForVisitor(() => route.screen(visit)) : route.screen(visit);
+  if (route.method !== 'GET') return route.screen(visit);
+  const draw = (): Promise<Response> => retryWithRoom(() => route.screen(visit));
+  return route.gate.kind === 'public' && isVisitor(visit.viewer) ? runForVisitor(draw) : draw();
 }
 
 /** A form that wrote something is confirmed. A public one always is: whether it wrote may tell that an address is known. */

@@ -6,6 +6,7 @@ import { isInTransaction, latestEntry } from '#journal/public.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { requireRoom } from '#kit/base/memory-room.ts';
 import { pinnedRecentResults } from '#kit/base/recent-results.ts';
+import { pause } from '#kit/base/sequence.ts';
 import { runStepsWithPauses, sortInSteps } from '#kit/base/steps.ts';
 import { type Cache, createCache } from '#kit/cache/cache.ts';
 import { keepAlive } from '#kit/cache/in-use.ts';
@@ -31,6 +32,9 @@ const editTables = [
 
 /** How many actors are read in one statement. When more than so many have changed, a value is loaded again, in batches. */
 export const batchActors = 5000;
+
+/** What is computed from more rows holds other requests up, even if every read is cached. */
+const pausingRows = 25_000;
 
 /** The ids of the actors that may have changed, in any territory and any state. */
 interface Changed extends ReadonlySet<string> {
@@ -168,7 +172,7 @@ export function thoseActors(ids?: Iterable<string>): Those {
  */
 export async function* thoseInBatches(ctx: Reader, size = batchActors): AsyncGenerator<Those> {
   for (let after: string | null = null; ; ) {
-    await ctx.giveWay?.();
+    await (ctx.giveWay ?? pause)();
     const isLater: RawBuilder<unknown> = after === null ? sql`true` : sql`id > ${after}::uuid`;
     const { rows } = await sql<{ ids: string }>`select array_to_string(array(
       select id from register.actor where ${owned(ctx)} and ${isLater} order by id limit ${size}), ',') as ids`.execute(
@@ -269,6 +273,7 @@ export function cachedRows<Row extends { readonly id: string }, Args extends rea
   });
   return async (ctx, ...args) => {
     const { rows } = await kept(ctx, ...args);
+    if (rows.length > pausingRows) await pause();
     requireRoom(rows.length);
     return rows;
   };

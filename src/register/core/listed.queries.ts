@@ -50,6 +50,12 @@ export async function directorySize(ctx: Reader): Promise<number> {
   return [...(await countKinds(ctx)).values()].reduce((sum, count) => sum + count, 0);
 }
 
+/** Whether the directory has an organisation for this reader. It waits for no cache. */
+export async function hasListed(ctx: Reader): Promise<boolean> {
+  const query = sql`select from register.actor where ${listedFor(ctx)} and ${owned(ctx)} limit 1`;
+  return (await query.execute(ctx.db)).rows.length > 0;
+}
+
 /** The territory's listed actors, by name. */
 export const listedRows = cachedRows(
   async (ctx: Reader, those: Those): Promise<ListedRow[]> => {

@@ -2,6 +2,7 @@
 
 import { type RawBuilder, sql } from 'kysely';
 import { recentResults } from '#kit/base/recent-results.ts';
+import { pause } from '#kit/base/sequence.ts';
 import { sharedText } from '#kit/cache/share-values.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { ReadDb } from '#kit/db/database.ts';
@@ -260,7 +261,7 @@ async function* eachActorFigures(
   const { db } = ctx;
   const sources = new Map<string, FactSource>();
   for (const actors of await batchesOf(ctx, ids)) {
-    await ctx.giveWay?.();
+    await (ctx.giveWay ?? pause)();
     const reports = await readReports(db, actors, audience);
     const figures = await readIndicatorFigures(db, actors, audience);
     const sourceIds = [...reports, ...figures].map((row) => row.sourceId);

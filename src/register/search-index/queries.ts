@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { type RawBuilder, sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
+import { pause } from '#kit/base/sequence.ts';
 import { runStepsWithPauses } from '#kit/base/steps.ts';
 import { rowsOf } from '#kit/db/parameters.ts';
 import { subdomainNames } from '../actors/subdomains.queries.ts';
@@ -108,7 +109,7 @@ async function readWhole(ctx: Reader, sectors: SectorNames): Promise<SearchIndex
   const index = createSearchIndex();
   const size = ctx.giveWay ? backgroundRows : batchRows;
   const readAfter = async (after: Pick<ActorRow, 'sortName' | 'rank'>): Promise<ActorRow[]> => {
-    await ctx.giveWay?.();
+    await (ctx.giveWay ?? pause)();
     const { rows } = await sql<ActorRow>`select ${columns(ctx)} from register.actor as a
       where (a.sort_name collate "C", a.rank) > (${after.sortName}::text collate "C", ${after.rank}::int) and ${listedFor(ctx, 'a')} and ${owned(ctx, 'a')}
       order by a.sort_name collate "C", a.rank limit ${size}`.execute(ctx.db);
@@ -162,9 +163,9 @@ function additionsOf({ reasons, former, tags }: AdditionRows, sectors: SectorNam
 }
 
 async function readAdditions(ctx: Reader, sectors: SectorNames): Promise<Additions> {
-  await ctx.giveWay?.();
+  await (ctx.giveWay ?? pause)();
   const { rows: reasons } = await selectReasons(owned(ctx, 'a')).execute(ctx.db);
-  await ctx.giveWay?.();
+  await (ctx.giveWay ?? pause)();
   const { rows: former } = await selectFormerNames(owned(ctx, 'a')).execute(ctx.db);
   const { rows: tags } = await selectTags(owned(ctx, 'a')).execute(ctx.db);
   return additionsOf({ reasons, former, tags }, sectors);

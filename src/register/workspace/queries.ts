@@ -4,8 +4,9 @@ import { isId } from '#kit/base/ids.ts';
 import { prepared } from '#kit/db/connection.ts';
 import type { ActorName } from '../core/actor.rules.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
-import { countKinds, directorySize } from '../core/listed.queries.ts';
+import { countKinds, directorySize, hasListed } from '../core/listed.queries.ts';
 import { owned, type Reader, territoriesCached } from '../core/territory.queries.ts';
+import { teamReader } from '../core/visibility.queries.ts';
 import { unfinishedImports } from './drafts.queries.ts';
 
 interface Listed {
@@ -19,10 +20,7 @@ export async function countListed(ctx: Reader): Promise<Listed> {
 
 /** Team-only ones included. */
 export async function hasActors(ctx: Reader): Promise<boolean> {
-  if ((await directorySize(ctx)) > 0) return true;
-  const { rows } =
-    await sql`select 1 from register.actor where state = 'listed' and ${owned(ctx)} limit 1`.execute(ctx.db);
-  return rows.length > 0;
+  return (await directorySize(ctx)) > 0 || hasListed(teamReader(ctx));
 }
 
 export const draftImports = cached({

@@ -2,7 +2,7 @@ import { type RawBuilder, sql } from 'kysely';
 import { agendaTopic, territoriesWithAgenda } from '#events/public.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
-import { createCache } from '#kit/cache/cache.ts';
+import { createPinnedCache } from '#kit/cache/cache.ts';
 import { type Area, isRoleOffered, offered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { predates } from '#kit/context/releases.ts';
@@ -76,7 +76,7 @@ export interface SiteState extends SiteSettings {
   readonly identities: ReadonlyMap<string | null, ShownIdentity>;
 }
 
-const cacheOf = memoize((_live: Live) => createCache<SiteState>(1));
+const cacheOf = memoize((_live: Live) => createPinnedCache<SiteState>(1));
 
 /** Read once, then again after a change of the settings, an identity, a team's page, an organisation, an event, a report or a call. */
 export async function siteState(ctx: Pick<Ctx, 'db' | 'live' | 'territory'>): Promise<SiteState> {

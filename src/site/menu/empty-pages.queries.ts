@@ -8,22 +8,22 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Live } from '#kit/live/live.ts';
 import { namedSubjects } from '#label/public.ts';
-import { directorySize } from '#register/public.ts';
+import { hasListed } from '#register/public.ts';
 import { type SiteState, siteSections, territoryRead } from '../core/site.queries.ts';
 import { listPosts } from '../posts/queries.ts';
 
 type Count = (ctx: Ctx) => Promise<number>;
 
-const sitesKept = 256;
+/** Pinned, since the sign-in page reads them too. */
+const bySite = { key: ({ territory }: Ctx) => territory?.id ?? '', limit: 256, isPinned: true };
 
 function keptCount(subjects: readonly string[], load: Count): Count {
-  const dependsOn = [...subjects, 'people/organisation'];
-  return cached({ dependsOn, key: ({ territory }: Ctx) => territory?.id ?? '', limit: sitesKept, load });
+  return cached({ ...bySite, dependsOn: [...subjects, 'people/organisation'], load });
 }
 
 const counts: Readonly<Record<string, Count>> = {
   '/champions': keptCount(['champions/cohort'], async (ctx) => (await listCohorts(ctx)).length),
-  '/acteurs': directorySize,
+  '/acteurs': cached({ ...bySite, load: async (ctx: Ctx) => Number(await hasListed(ctx)) }),
   '/candidatures': keptCount(['label'], async (ctx) => (await namedSubjects(ctx)).size),
   '/financements': keptCount(['funding'], async (ctx) => (await readEnvelopes(ctx)).length),
   '/chiffres': keptCount(['evidence'], async (ctx) => (await allFigures(ctx)).length),

@@ -1,5 +1,7 @@
 // One column's values for every listed actor, kept outside the heap and updated from the actors that change.
+
 import { sql } from 'kysely';
+import { pause } from '#kit/base/sequence.ts';
 import { TextColumn } from '#kit/cache/text-column.ts';
 import { cachedByActor, type Those, thoseActors } from '../../core/cache.queries.ts';
 import type { Reader } from '../../core/territory.queries.ts';
@@ -74,7 +76,7 @@ async function load(ctx: Reader, source: ValueSource): Promise<TextColumn> {
   const listed = await listedRanks(ctx);
   const column = new TextColumn();
   for (const those of batchesOf(listed)) {
-    await ctx.giveWay?.();
+    await (ctx.giveWay ?? pause)();
     for (const [rank, text] of await readTexts(ctx, source, those, listed)) column.set(rank, text);
   }
   column.finish();
