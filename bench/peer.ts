@@ -242,6 +242,6 @@ const works: readonly (readonly [name: string, work: Work, target: number])[] = 
   ['First page as JSON', firstPage, 0.5],
   ['One record as JSON', record, 0.5],
   ['Edit one record, by the API', checkedEdit('patch', 0), 0.7],
-  ['Edit one record, by the form', checkedEdit('submitForm', 1000), 0.9],
+  ['Edit one record, by the form', checkedEdit('submitForm', 1000), 0.7],
   ['Dashboard right after an edit', dashboardAfterEdit, 0.7],
 ];

@@ -22,6 +22,8 @@ export interface Action<Done, Refusal, Locked> {
   readonly once: string | null;
   /** It may take seconds: other requests can read meanwhile, on the embedded database too. See `shareConnection`. A job's actions all are. */
   readonly isLong?: boolean;
+  /** It has no key and no `constraints`, and writes nothing before a refusal: an enclosing transaction needs no savepoint. */
+  readonly refusesBeforeWriting?: boolean;
   /** Takes the row locks that must be held before the key is claimed. `work` gets its result. */
   readonly lock?: (tx: Tx) => Promise<Locked>;
   readonly work: (tx: Tx, locked: Locked) => Promise<Result<Done, Refusal>>;
@@ -70,7 +72,8 @@ export async function runAction<Done, Refusal, Locked>(
     return action.work(tx, locked);
   };
   const repeated: Repeated = { field: null, code: 'ALREADY_DONE' };
-  return record(ctx, action.events, work, { [onceConstraint]: repeated, ...action.constraints });
+  const constraints = { [onceConstraint]: repeated, ...action.constraints };
+  return record(ctx, action.events, work, constraints, action.refusesBeforeWriting);
 }
 
 /** How many rows changed, or each refusal with its row. */

@@ -166,7 +166,7 @@ class Line<Asked, Locked, Known, Row, R> {
         return decided;
       });
       this.#committed = done.known;
-      for (const topic of done.topics) this.#ctx.live.publish(topic);
+      for (const topic of done.topics) this.#ctx.live.publish(topic, true);
       settle(turn.batch ?? [], done.fates);
     } catch (error) {
       const acts = turn.batch ?? take();
@@ -215,12 +215,10 @@ class Line<Asked, Locked, Known, Row, R> {
       }
     });
     const last = signed.at(-1);
-    if (last) {
-      await releaseOnce(tx, [...free]);
-      await this.#kind.write(tx, rows, known);
-      await append(tx, signed, last);
-    }
-    return { fates, known, topics: new Set(signed.map(({ event }) => event.topic ?? event.subject)) };
+    if (!last) return { fates, known, topics: new Set() };
+    await releaseOnce(tx, [...free]);
+    await this.#kind.write(tx, rows, known);
+    return { fates, known, topics: await append(tx, signed, last, this.#ctx.live) };
   }
 
   #fail(one: Waiting<Asked, R> | undefined, error: unknown): void {

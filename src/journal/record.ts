@@ -33,11 +33,12 @@ export async function record<T, R>(
   events: Events<T>,
   work: Work<T, R>,
   constraints: Readonly<Record<string, R>> = {},
+  refusesBeforeWriting = false,
 ): Promise<Result<T, R>> {
   const outer = enclosing.get(ctx.db);
-  if (outer) return recordInside(outer, events, work, constraints);
+  if (outer) return recordInside(outer, events, work, constraints, !refusesBeforeWriting);
   const rolledBack: { result: Result<T, R> | null } = { result: null };
-  const touched = new Set<string>();
+  let touched: ReadonlySet<string> = new Set();
   if (ctx.job) ctx.job.transaction = 'asked';
   try {
     const result = await transact(ctx.writer, async (tx) => {
@@ -53,15 +54,11 @@ export async function record<T, R>(
       const given = typeof events === 'function' ? events(done.value) : events;
       const list: readonly JournalEvent[] = Array.isArray(given) ? given : [given];
       const signature = { author: ctx.author, at: ctx.now() };
-      await append(
-        tx,
-        list.map((event) => ({ ...signature, event })),
-        signature,
-      );
-      for (const event of list) touched.add(event.topic ?? event.subject);
+      const signed = list.map((event) => ({ ...signature, event }));
+      touched = await append(tx, signed, signature, ctx.live);
       return done;
     });
-    for (const subject of touched) ctx.live.publish(subject);
+    for (const subject of touched) ctx.live.publish(subject, true);
     ctx.afterWrite?.();
     return result;
   } catch (error) {
@@ -116,9 +113,10 @@ async function recordInside<T, R>(
   events: Events<T>,
   work: Work<T, R>,
   constraints: Readonly<Record<string, R>>,
+  mayUndo: boolean,
 ): Promise<Result<T, R>> {
-  await sendAhead(tx, (ahead) => sql`savepoint joined`.execute(ahead));
-  const undo = (): Promise<unknown> => sql`rollback to savepoint joined`.execute(tx);
+  if (mayUndo) await sendAhead(tx, (ahead) => sql`savepoint joined`.execute(ahead));
+  const undo = async (): Promise<unknown> => mayUndo && sql`rollback to savepoint joined`.execute(tx);
   try {
     const done = await work(tx);
     if (done.ok) all.push(...[typeof events === 'function' ? events(done.value) : events].flat());
@@ -147,10 +145,16 @@ export interface Signed extends Signature {
 }
 
 /**
- * Chains these entries in their order, in one statement. If the transaction wrote sealed rows, the last entry also gets their hash,
- * in `data.seals`. Where there is no entry, or its data is no object, one more is added for that, with `signature` withheld.
+ * Chains these entries in their order, in one statement that also notifies the other processes, and answers their topics.
+ * If the transaction wrote sealed rows, the last entry also gets their hash, in `data.seals`. Where there is no entry, or its
+ * data is no object, one more is added for that, with `signature` withheld.
  */
-export async function append(tx: Tx, signed: readonly Signed[], signature: Signature): Promise<void> {
+export async function append(
+  tx: Tx,
+  signed: readonly Signed[],
+  signature: Signature,
+  live: Ctx['live'],
+): Promise<ReadonlySet<string>> {
   const chained = signed.map((one) => ({ ...one, event: asChained(one.event) }));
   const last = chained.at(-1);
   const data = last?.event.data ?? {};
@@ -164,10 +168,12 @@ export async function append(tx: Tx, signed: readonly Signed[], signature: Signa
     data: Object.assign({}, carrier.event.data, { seals: crypto.randomUUID() }),
   };
   const entries = chained.map(({ author, at, event }) => signedEntry(author, at, event));
-  await sql`${prepared} select journal.append_sealed(${JSON.stringify(entries)}::jsonb,
+  const topics = new Set(signed.map(({ event }) => event.topic ?? event.subject));
+  await sql`${prepared} select ${live.notify?.([...topics]) ?? sql`null`}, journal.append_sealed(${JSON.stringify(entries)}::jsonb,
     ${JSON.stringify(signedEntry(carrier.author, carrier.at, sealed))}::jsonb, ${entries.length - Number(canCarry)})`.execute(
     tx,
   );
+  return topics;
 }
 
 /** The data of an act whose author is kept and not shown. Random, so that trying each member against the public hash finds nobody. */

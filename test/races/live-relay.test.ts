@@ -1,7 +1,11 @@
 import assert from 'node:assert/strict';
 import { after, type TestContext, test } from 'node:test';
 import { setTimeout as wait } from 'node:timers/promises';
-import { openDatabase } from '#kit/db/database.ts';
+import { record } from '#journal/record.ts';
+import { ok, refuse } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { openDatabase, readOnly } from '#kit/db/database.ts';
+import { migrate } from '#kit/db/migrate.ts';
 import { openServer } from '#kit/db/server-source.ts';
 import type { Live } from '#kit/live/live.ts';
 import { connectLive } from '#kit/live/relay.ts';
@@ -67,6 +71,22 @@ test('a publication reaches the other process, and its sender once', async (t) =
   await hears(two.live, 'a', () => one.live.publish('a'));
   await hears(one.live, 'b', () => two.live.publish('b'));
   assert.deepEqual([one.live.version('a'), one.live.version('b')], [before + 1, before + 2]);
+});
+
+test('an action tells the other process with its commit, once, and a refused one tells nobody', async (t) => {
+  await migrate(source, new Date());
+  const [one, two] = [await startProcess(t), await startProcess(t)];
+  const writer = openDatabase(source);
+  const author = { kind: 'system', id: 'test', mandateId: null } as const;
+  const ctx = { db: readOnly(writer), writer, live: one.live, author, now: () => new Date() } as Ctx;
+  const [own, other] = [one.live.moment(), two.live.moment()];
+  await record(ctx, { event: 'thing.refused', subject: 'test/refused' }, async () => refuse('NO'));
+  await record(ctx, { event: 'thing.done', subject: 'test/done' }, async () => ok(null));
+  await hears(two.live, 'last', () => one.live.publish('last'));
+  assert.deepEqual(
+    [one.live.version('test/done'), two.live.version('test/done'), two.live.version('last')],
+    [own + 1, other + 1, other + 2],
+  );
 });
 
 for (const fault of ['cut', 'stall'] as const) {

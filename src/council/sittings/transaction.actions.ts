@@ -84,7 +84,7 @@ async function notifyOnceCached(
       await findSitting(ctx, slug).catch(() => null);
     return done;
   } finally {
-    for (const topic of topics) ctx.live.publish(topic);
+    for (const topic of topics) ctx.live.publish(topic, true);
   }
 }
 

@@ -1,9 +1,12 @@
 import { EventEmitter } from 'node:events';
+import type { RawBuilder } from 'kysely';
 
 /** Tells open pages that something changed, never what: they fetch themselves again with their own permissions. */
 export interface Live {
   /** Called after the commit. `topic` is a journal subject such as `council/sitting/<id>`. */
-  publish(topic: string): void;
+  publish(topic: string, isNotified?: boolean): void;
+  /** An SQL value that tells the other processes when its transaction commits. Then `publish` with `isNotified`. */
+  notify?(topics: readonly string[]): RawBuilder<unknown>;
   /** Calls back at each publication on the topic; answers the function that stops it. */
   subscribe(topic: string, listener: (version: number) => void): () => void;
   /** The number of the topic's last publication in this process; the first number of all when there was none. */
@@ -71,9 +74,9 @@ export function createLive(relay: (topic: string) => void = () => {}, first = 0)
       receiveAll();
     },
     isInterrupted: () => interrupted,
-    publish: (topic) => {
+    publish: (topic, isNotified) => {
       receive(topic);
-      relay(topic);
+      if (!isNotified) relay(topic);
     },
     subscribe: (topic, listener) => {
       emitter.on(topic, listener);

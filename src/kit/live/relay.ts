@@ -2,7 +2,7 @@
 
 import { randomInt, randomUUID } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import pg from 'pg';
 import { wallClock } from '../dates/clock.ts';
 import type { Connection } from '../db/connection.ts';
@@ -64,7 +64,6 @@ class Relay {
   readonly #log: Log;
   readonly #timing: RelayTiming;
   readonly #sender = randomUUID();
-  readonly #unsent = new Set<string>();
   readonly #closing = new AbortController();
   #running: Promise<void> = Promise.resolve();
   #wake = (): void => {};
@@ -76,7 +75,8 @@ class Relay {
     this.#database = database;
     this.#log = log;
     this.#timing = timing;
-    this.live = createLive((topic) => this.#send(topic), first);
+    const live = createLive((topic) => this.#send(topic), first);
+    this.live = { ...live, notify: (topics) => this.#notify(topics) };
   }
 
   async start(): Promise<void> {
@@ -89,16 +89,14 @@ class Relay {
     return this.#running;
   }
 
+  #notify(topics: readonly string[]): RawBuilder<unknown> {
+    const payloads = topics.map((topic) => `${this.#sender} ${topic}`);
+    return sql`(select count(pg_notify(${channel}, payload)) from unnest(${payloads}::text[]) as payload)`;
+  }
+
+  /** If the database is away, the message to all topics after the reconnection covers this one. */
   #send(topic: string): void {
-    if (this.live.isInterrupted?.()) {
-      // The pool may still work. If it does not, the message to all topics after the reconnection covers this one.
-      sql`select pg_notify(${channel}, ${`${this.#sender} ${topic}`})`
-        .execute(this.#database)
-        .catch(() => {});
-      return;
-    }
-    this.#unsent.add(topic);
-    this.#wake();
+    sql`select ${this.#notify([topic])}`.execute(this.#database).catch(() => {});
   }
 
   async #run(first: pg.Client): Promise<void> {
@@ -126,17 +124,17 @@ class Relay {
     for (;;) {
       await wait(this.#timing.checkMs / 2, null, { signal }).catch(() => {});
       if (signal.aborted) return null;
-      const client = await this.#connect().catch(() => null);
-      if (!client) continue;
       // Messages were missed in both directions.
-      this.#unsent.add(everyTopic);
+      const announcement = `notify ${channel}, '${this.#sender} ${everyTopic}'`;
+      const client = await this.#connect(announcement).catch(() => null);
+      if (!client) continue;
       this.live.resume();
       this.#log({ level: 'info', part: 'live', msg: 'live relay reconnected' });
       return client;
     }
   }
 
-  async #connect(): Promise<pg.Client> {
+  async #connect(announcement = ''): Promise<pg.Client> {
     const { url } = await findPrimary(this.#url, connectMs);
     const client = new pg.Client({ connectionString: url, connectionTimeoutMillis: connectMs });
     // The next statement fails, and `#run` reports it.
@@ -151,7 +149,7 @@ class Relay {
       await client.connect();
       // With the timeout, the server drops the session of a machine that vanished, and the other processes see it leave.
       const session = `set application_name = ${channel}; set idle_session_timeout = '8s'`;
-      await this.#inTime(client.query(`${session}; listen ${channel}`));
+      await this.#inTime(client.query(`${session}; listen ${channel}; ${announcement}`));
       this.#peers = await this.#listPeers(client);
       this.#peerLeft = false;
       return client;
@@ -161,27 +159,12 @@ class Relay {
     }
   }
 
-  /** Sends what is published and checks the connection, until the relay is closed. Rejects when the connection fails. */
+  /** Checks the connection until the relay is closed. Rejects when the connection fails. */
   async #serve(client: pg.Client): Promise<void> {
-    let checkAt = performance.now() + this.#timing.checkMs;
-    while (this.#unsent.size > 0 || !this.#closing.signal.aborted) {
-      if (this.#unsent.size > 0) await this.#flush(client);
-      if (performance.now() >= checkAt) {
-        await this.#checkPeers(client);
-        checkAt = performance.now() + this.#timing.checkMs;
-      }
-      if (this.#unsent.size > 0 || this.#closing.signal.aborted) continue;
-      await this.#sleep(checkAt - performance.now());
-      // Woken by an error, or by the timer.
-      if (this.#unsent.size === 0) checkAt = 0;
+    while (!this.#closing.signal.aborted) {
+      await this.#checkPeers(client);
+      if (!this.#closing.signal.aborted) await this.#sleep(this.#timing.checkMs);
     }
-  }
-
-  async #flush(client: pg.Client): Promise<void> {
-    const payloads = [...this.#unsent].map((topic) => `${this.#sender} ${topic}`);
-    this.#unsent.clear();
-    const text = 'select pg_notify($1, payload) from unnest($2::text[]) as payload';
-    await this.#inTime(client.query(text, [channel, payloads]));
   }
 
   /**
@@ -202,7 +185,7 @@ class Relay {
 
   #sleep(ms: number): Promise<void> {
     return new Promise((resolve) => {
-      const timer = setTimeout(resolve, Math.max(1, ms));
+      const timer = setTimeout(resolve, ms);
       this.#wake = () => {
         clearTimeout(timer);
         resolve();

@@ -258,12 +258,16 @@ interface ActorEdit extends EditPlan {
   readonly standing: Standing;
 }
 
-/** Enters and pins the values of one edit, without reading them back. Answers the columns that the actor now shows. */
+/**
+ * Enters and pins the values of one edit, without reading them back. `alongWith` gets the columns that the actor now shows, and
+ * may answer other writes for the same statement, as items of a `with`.
+ */
 export async function enterEdit(
   tx: Tx,
   { actorId, standing, entered, withdrawn }: ActorEdit,
   origin: ValuesOrigin & { readonly mandateId: string },
-): Promise<ActorColumns | null> {
+  alongWith: (columns: ActorColumns) => RawBuilder<unknown> | null,
+): Promise<void> {
   const { mandateId, at, sourceId } = origin;
   const lastRank = standing.values.reduce((last, one) => Math.max(last, one.rank), 0);
   const added = entered.map((one, place) => ({
@@ -289,10 +293,10 @@ export async function enterEdit(
     new Map([...standing.choices, ...pinned.map(({ field, id }) => [field, id] as const)]),
   );
   const values = added.map((one) => ({ ...one, actor_id: actorId, source_id: sourceId, mark: origin.mark }));
-  const statement = sql`with entered as (${valuesInsert(values, origin)}),
+  const others = columns && alongWith(columns);
+  const statement = sql`with ${others ? sql`${others},` : sql``} entered as (${valuesInsert(values, origin)}),
     pinned as (${choicesInsert(pinned, mandateId, at)}) ${shownUpdate(columns ? [{ id: actorId, ...columns }] : [])}`;
   await write(tx, statement, values);
-  return columns;
 }
 
 async function chooseAgainstRule(

@@ -1,5 +1,6 @@
+import { type RawBuilder, sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
-import { isInTransaction, journalPosition } from '#journal/public.ts';
+import { isInTransaction } from '#journal/public.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -28,8 +29,8 @@ import { newSlug } from '../core/actor.rules.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { storeArchived } from '../fields/archive.actions.ts';
-import { changedCells } from '../fields/change.rules.ts';
-import { storeChange } from '../fields/history.actions.ts';
+import { type ChangedCell, changedCells } from '../fields/change.rules.ts';
+import { changeInserts, storeChange } from '../fields/history.actions.ts';
 import { isColumnKey, storedActors, valuesInRow } from '../fields/queries.ts';
 import { writeFields } from '../fields/values.actions.ts';
 import { linkNamedMembers } from '../memberships/linking.actions.ts';
@@ -42,7 +43,7 @@ import {
   sourceFaults,
   sourceOf,
 } from '../sources/rules.ts';
-import { type EditableActor, editableActor } from './queries.ts';
+import { type EditableActor, editableActor, unchangedActor } from './queries.ts';
 import { type ActorChanges, type ActorFormCode, changedFacts } from './rules.ts';
 
 export type SaveActorCode =
@@ -61,7 +62,7 @@ interface GivenActor {
   readonly slug: string | null;
   /** The actor as the caller read it. It is read again only if the journal has a new row. */
   readonly loaded?: EditableActor;
-  /** The enclosing transaction has called `holdValues`. */
+  /** The enclosing transaction has called `holdValues`, and is rolled back if this throws. */
   readonly isLocked?: boolean;
   /** Gets the actor as it is under the lock. */
   readonly changes: (actor: EditableActor) => ActorChanges;
@@ -78,36 +79,23 @@ export interface SavedActor {
   readonly changeId: string | null;
 }
 
-/** Asked for with the lock, in one exchange with the database. */
-interface ReadAhead {
-  readonly actor: () => Promise<EditableActor | null>;
-  readonly sourceId: (() => Promise<string | null>) | null;
-}
+type ReadAhead = () => Promise<EditableActor | null>;
 
-async function readActorAhead(
-  tx: Tx,
-  ctx: Reader,
-  { slug, loaded }: GivenActor,
-): Promise<ReadAhead['actor']> {
-  const read = (db: Tx): Promise<EditableActor | null> =>
-    editableActor({ db, territory: ctx.territory }, slug);
-  // The writes of an enclosing transaction are not in the journal yet.
-  if (!loaded || isInTransaction(ctx)) return sendAhead(tx, read);
-  const position = await sendAhead(tx, (db) => journalPosition({ db }));
-  return async () => ((await position()).hash === loaded.head ? loaded : read(tx));
-}
-
+/** Asks for the actor with the lock, in one exchange with the database. */
 async function lockAndRead(
   tx: Tx,
   ctx: Reader,
   given: GivenActor,
-  cited: GivenSource | null,
+  source: RawBuilder<unknown>,
 ): Promise<ReadAhead> {
-  if (!given.isLocked) await sendAhead(tx, holdValues);
-  return {
-    actor: await readActorAhead(tx, ctx, given),
-    sourceId: cited && (await sendAhead(tx, (db) => sameSource(db, sourceOf(cited)))),
-  };
+  const { slug, loaded, isLocked } = given;
+  const read = (db: Tx): ReturnType<ReadAhead> =>
+    editableActor({ db, territory: ctx.territory }, slug, source);
+  if (!isLocked) await sendAhead(tx, holdValues);
+  // The writes of an enclosing transaction are not in the journal yet.
+  if (!loaded || isInTransaction(ctx)) return sendAhead(tx, read);
+  const unchanged = await sendAhead(tx, (db) => unchangedActor({ db }, loaded, source));
+  return async () => (await unchanged()) ?? read(tx);
 }
 
 /** Adds or edits an actor. Each changed field becomes a value of the given source, shown in place of the earlier ones. */
@@ -125,16 +113,17 @@ export async function saveActor(
   return runAction<SavedActor, Refusal, ReadAhead>(ctx, {
     allowed: those(registerPermissions, 'actor.edit'),
     once: given.once,
+    refusesBeforeWriting: given.isLocked === true && given.once === null,
     events: ({ id, fields }) => ({
       event: given.slug === null ? 'actor.added' : 'actor.edited',
       subject: `register/actor/${id}`,
       data: { fields },
     }),
-    lock: (tx) => lockAndRead(tx, ctx, given, citedFaults.length > 0 ? null : cited),
+    lock: (tx) =>
+      lockAndRead(tx, ctx, given, citedFaults.length > 0 ? sql`null` : sameSource(sourceOf(cited))),
     work: async (tx, read) => {
       const reader = { ...ctx, db: tx };
-      const actor = found(await read.actor());
-      const sourceId = await read.sourceId?.();
+      const actor = found(await read());
       const changes = given.changes(actor);
       const { wanted, faults } = changedFacts(actor.shown, changes, actor.perimeter);
       const { own } = changes;
@@ -148,7 +137,7 @@ export async function saveActor(
 
       const source = sourceOf(cited);
       const { mark, readOn } = source;
-      const plan = planEdit(actor.standing, wanted, { sourceId: sourceId ?? '', mark, readOn });
+      const plan = planEdit(actor.standing, wanted, { sourceId: actor.sourceId ?? '', mark, readOn });
       const { entered, withdrawn } = plan;
       const ownKeys = actor.fields
         .filter(
@@ -159,36 +148,34 @@ export async function saveActor(
         .map((field) => field.key);
       const fields = [...new Set([...[...entered, ...withdrawn].map((one) => one.field), ...ownKeys])];
       if (fields.length === 0) return refuse({ field: null, code: 'NOTHING_CHANGED' });
-      const origin = {
-        sourceId: sourceId ?? (entered.length > 0 ? await storeSource(tx, source, at) : ''),
-        mark,
-        readOn,
-        importId: null,
-        mandateId: acting.id,
-        at,
-      };
+      const sourceId = actor.sourceId ?? (entered.length > 0 ? await storeSource(tx, source, at) : '');
+      const origin = { sourceId, mark, readOn, importId: null, mandateId: acting.id, at };
       const { id, slug } = actor.profile ?? (await createActor(tx, acting.organisationId, entered, origin));
-      const columns =
-        actor.profile && (await enterEdit(tx, { ...plan, actorId: id, standing: actor.standing }, origin));
       const hasOwnKinds = actor.fields.some(
         ({ key, choices }) => key === 'kind' && choices.some((one) => one.parent),
       );
       const edits = ownKeys
         .filter((key) => key !== 'kind' || hasOwnKinds)
         .map((key) => ({ actorId: id, key, value: own.values.get(key) ?? null }));
-      await writeFields(tx, ctx, edits, { acting, at, source });
-      if (!actor.profile) await linkNamedMembers(tx, ctx);
       // Most edits change nothing but columns, and need not read the actor again.
-      const isPlain = !hasOwnKinds && fields.every(isColumnKey) && edits.length === 0;
-      const [after] =
-        columns && isPlain
-          ? [{ id, values: { ...actor.stored.values, ...valuesInRow(columns) } }]
-          : await storedActors(reader, { ids: [id] });
-      const added = actor.profile ? [] : [{ actorId: id, key: 'added', before: null, value: 'yes' }];
-      const cells = [...added, ...changedCells(actor.fields, actor.stored, found(after))];
-      const changeId = cells.length > 0 ? newId(at) : null;
-      if (changeId) await sendAhead(tx, (ahead) => storeChange(ahead, ctx, cells, { acting, at }, changeId));
-      return ok({ id, slug, fields, changeId });
+      const isPlain = actor.profile && !hasOwnKinds && fields.every(isColumnKey) && edits.length === 0;
+      const changeId = newId(at);
+      let cells: ChangedCell[] = [];
+      if (actor.profile)
+        await enterEdit(tx, { ...plan, actorId: id, standing: actor.standing }, origin, (columns) => {
+          const after = { id, values: { ...actor.stored.values, ...valuesInRow(columns) } };
+          if (isPlain) cells = changedCells(actor.fields, actor.stored, after);
+          return cells.length > 0 ? changeInserts(ctx, cells, { acting, at }, changeId) : null;
+        });
+      if (!isPlain) {
+        await writeFields(tx, ctx, edits, { acting, at, source });
+        if (!actor.profile) await linkNamedMembers(tx, ctx);
+        const [after] = await storedActors(reader, { ids: [id] });
+        const added = actor.profile ? [] : [{ actorId: id, key: 'added', before: null, value: 'yes' }];
+        cells = [...added, ...changedCells(actor.fields, actor.stored, found(after))];
+        await storeChange(tx, ctx, cells, { acting, at }, changeId);
+      }
+      return ok({ id, slug, fields, changeId: cells.length > 0 ? changeId : null });
     },
   });
 }

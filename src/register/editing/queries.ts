@@ -1,4 +1,4 @@
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import { headHash } from '#journal/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
@@ -39,22 +39,27 @@ export interface EditableActor {
   readonly stored: Pick<StoredActor, 'values'>;
   /** The hash of the journal's last row when this was read. */
   readonly head: string;
+  /** What the query `source` found. */
+  readonly sourceId: string | null;
 }
 
-interface EditedRow extends FieldsRow {
-  readonly head: string;
+interface EditedRow extends FieldsRow, Pick<EditableActor, 'head' | 'sourceId'> {
   readonly stored: readonly (StoredRow & ActorName)[];
   readonly standing: readonly ValueRow[];
 }
 
 /** What the actor form starts from, in one statement. Null unless the territory lists this actor. */
-export async function editableActor(ctx: Reader, slug: string | null): Promise<EditableActor | null> {
+export async function editableActor(
+  ctx: Reader,
+  slug: string | null,
+  source: RawBuilder<unknown> = sql`null`,
+): Promise<EditableActor | null> {
   const ids = sql`array(select id from asked)`;
   const { rows } = await sql<EditedRow>`${prepared}
     with asked as materialized (
       select id from register.actor where slug = (select ${slug}::text) and state = 'listed' and ${owned(ctx)})
     select ${rowsOf(sql`${selectStored(ids)} where id = any(${ids})`)} as stored, ${rowsOf(standingQuery(ids))} as standing,
-      ${fieldsColumns(ctx)}, ${headHash} as head`.execute(ctx.db);
+      ${fieldsColumns(ctx)}, ${headHash} as head, (${source}) as "sourceId"`.execute(ctx.db);
   const row = present(rows[0], 'a select without a table has one row');
   const actor = row.stored[0] ?? null;
   if (slug !== null && actor === null) return null;
@@ -78,6 +83,7 @@ export async function editableActor(ctx: Reader, slug: string | null): Promise<E
     perimeter,
     stored,
     head: row.head,
+    sourceId: row.sourceId,
     domainNames: new Map(
       own.map(({ content, domain, nameFr, nameEn }) => [
         content,
@@ -86,6 +92,17 @@ export async function editableActor(ctx: Reader, slug: string | null): Promise<E
     ),
     domains: [...byBox.values()],
   };
+}
+
+/** The same without reading the actor again. Null if the journal has a new row since `loaded` was read. */
+export async function unchangedActor(
+  { db }: Reader,
+  loaded: EditableActor,
+  source: RawBuilder<unknown>,
+): Promise<EditableActor | null> {
+  const { rows } = await sql<Pick<EditableActor, 'sourceId'>>`${prepared}
+    select (${source}) as "sourceId" where ${headHash} = ${loaded.head}`.execute(db);
+  return rows[0] ? { ...loaded, ...rows[0] } : null;
 }
 
 export interface ArchivedActor extends ActorName {

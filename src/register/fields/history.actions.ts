@@ -1,5 +1,5 @@
 // The history from which a change is undone, and the deletion of the private values that it and removed columns hold.
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import { record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
@@ -26,7 +26,7 @@ export async function storeChange(
   id: string = newId(at),
 ): Promise<string | null> {
   if (cells.length === 0) return null;
-  await insertChange(tx, { territory }, cells, { acting, at }, { id, partOf: null });
+  await sql`with ${changeInserts({ territory }, cells, { acting, at }, id)} select`.execute(tx);
   return id;
 }
 
@@ -44,8 +44,8 @@ export async function storeChangeInParts(
   let waiting: ChangedCell[] = [];
   let [parts, edited] = [0, 0];
   const storePart = async (): Promise<void> => {
-    const part = parts === 0 ? { id, partOf: null } : { id: newId(author.at), partOf: id };
-    await insertChange(tx, scope, waiting, author, part);
+    const [partId, partOf] = parts === 0 ? [id, null] : [newId(author.at), id];
+    await sql`with ${changeInserts(scope, waiting, author, partId, partOf)} select`.execute(tx);
     parts += 1;
     edited += waiting.length;
     waiting = [];
@@ -61,22 +61,20 @@ export async function storeChangeInParts(
     );
 }
 
-async function insertChange(
-  tx: Tx,
+/** What stores a line of the history, as items of a `with`. */
+export function changeInserts(
   { territory }: Pick<Reader, 'territory'>,
   cells: readonly ChangedCell[],
   { acting, at }: ChangeAuthor,
-  { id, partOf }: { readonly id: string; readonly partOf: string | null },
-): Promise<void> {
-  await sql`${prepared} with stored as (
+  id: string,
+  partOf: string | null = null,
+): RawBuilder<unknown> {
+  return sql`${prepared} stored as (
       insert into register.change (id, territory_id, at, mandate_id, cells, counts, part_of)
       values (${id}, ${territoryOf({ territory })}, ${at}, ${acting.id}, ${JSON.stringify(cells)}::jsonb,
         ${JSON.stringify(countsOf(cells))}::jsonb, ${partOf}) returning id, cells
-    )
-    insert into register.actor_change (change_id, actor_id, cells)
-    select id, (cell ->> 'actorId')::uuid, jsonb_agg(cell) from stored, jsonb_array_elements(cells) as cell group by 1, 2`.execute(
-    tx,
-  );
+    ), by_actor as (insert into register.actor_change (change_id, actor_id, cells)
+      select id, (cell ->> 'actorId')::uuid, jsonb_agg(cell) from stored, jsonb_array_elements(cells) as cell group by 1, 2)`;
 }
 
 /** The same for an action that has only its context. A job or a command has no mandate, and adds no line. */

@@ -1,4 +1,4 @@
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
 import { prepared } from '#kit/db/connection.ts';
 import type { Tx } from '#kit/db/database.ts';
@@ -7,13 +7,12 @@ import { sourceName } from '../core/source-name.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import type { RegisterTables } from '../model/tables.ts';
 
-/** The id of the stored source that says the same of itself word for word. */
-export async function sameSource(tx: Tx, source: Omit<ImportSource, 'mark'>): Promise<string | null> {
-  const { rows } = await sql<{ id: string }>`${prepared} select id from register.source
+/** A query for the id of the stored source that says the same of itself word for word. */
+export function sameSource(source: Omit<ImportSource, 'mark'>): RawBuilder<{ id: string }> {
+  return sql`${prepared} select id from register.source
     where title = ${source.title} and publisher = ${source.publisher} and url is not distinct from ${source.url}
       and published is not distinct from ${source.published} and consulted_on = ${source.readOn}
-      and licence is not distinct from ${source.licence}`.execute(tx);
-  return rows[0]?.id ?? null;
+      and licence is not distinct from ${source.licence} limit 1`;
 }
 
 /** The source that these values name: the same one if it is stored, else a new one. Answers its id. */
@@ -23,8 +22,8 @@ export async function storeSource(
   at: Date,
   preset?: { readonly id: string; readonly slug: string },
 ): Promise<string> {
-  const same = await sameSource(tx, source);
-  if (same !== null) return same;
+  const [same] = (await sameSource(source).execute(tx)).rows;
+  if (same) return same.id;
   const db = tx.withTables<RegisterTables>();
   const taken = await db.selectFrom('register.source').select('slug').execute();
   const id = preset?.id ?? newId(at);

@@ -6,6 +6,7 @@ import { ok } from '#kit/base/result.ts';
 import { mainOrganisation } from '#people/public.ts';
 import { createColumn, createTerm } from '#register/fields/create.actions.ts';
 import { ApiClient, apiAs, faultyFields } from '../../../../test/harness/api-client.ts';
+import { countWork } from '../../../../test/harness/count-work.ts';
 import { sqlOn } from '../../../../test/harness/other-file.ts';
 import { onPeople, story } from '../../../../test/harness/world.ts';
 
@@ -310,3 +311,18 @@ story(
     assert.equal((await visitor.done('GET', '/actors?commune=34301')).total, 0);
   },
 );
+
+onPeople('an edit of one field sends seven statements, besides its begin and commit', async (world) => {
+  const api = await apiAs(world, 'territory-lead');
+  await api.send('POST', '/actors', acme);
+  const connection = await world.source.acquire();
+  world.source.release(connection);
+  const { statements, result } = await countWork(connection, () =>
+    api.done('PATCH', '/actors/acme-capteurs', { activeFrom: '2020' }),
+  );
+  assert.deepEqual([result.activeFrom, statements], ['2020', 7]);
+  const history = await connection.query('select from register.actor_change where actor_id = $1', [
+    result.id,
+  ]);
+  assert.equal(history.rows.length, 2);
+});
