@@ -24,8 +24,11 @@ export function textBox(onEnter: () => void): HTMLInputElement {
   return input;
 }
 
+/** WebKit collects a field that is not in the page, even while its dialog is open. Turbo redraws only the head and body. */
 export function chooseFile(accept: string, take: (file: File) => void): void {
-  const input = element('input', { type: 'file', accept });
+  const input = document.documentElement.appendChild(element('input', { type: 'file', accept }));
+  input.style.display = 'none';
+  for (const end of ['change', 'cancel']) input.addEventListener(end, () => input.remove());
   input.addEventListener('change', () => input.files?.[0] && take(input.files[0]));
   input.click();
 }
