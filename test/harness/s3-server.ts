@@ -9,8 +9,10 @@ import { condaProgram } from '../programs.ts';
 import { freePorts, until } from './local-servers.ts';
 
 export interface S3Server {
-  /** Totem's variables for its one bucket. */
+  /** Totem's variables for its first bucket. */
   readonly env: Readonly<Record<string, string>>;
+  /** Answers its name. */
+  addBucket(name: string): Promise<string>;
   stop(): Promise<void>;
 }
 
@@ -54,9 +56,13 @@ export async function startS3Server(weed: string, folder: string): Promise<S3Ser
   const put = async (path: string, body: string): Promise<boolean> =>
     (await client.fetch(`${endpoint}/${path}`, { method: 'PUT', body, signal: AbortSignal.timeout(20_000) }))
       .ok;
+  const addBucket = async (name: string): Promise<string> => {
+    await until('the bucket', 90, () => put(name, ''));
+    await until('a first file in the bucket', 60, () => put(`${name}/first`, 'first'));
+    return name;
+  };
   try {
-    await until('the bucket', 90, () => put('totem', ''));
-    await until('a first file in the bucket', 60, () => put('totem/first', 'first'));
+    await addBucket('totem');
   } catch (error) {
     await stop();
     throw error;
@@ -67,7 +73,7 @@ export async function startS3Server(weed: string, folder: string): Promise<S3Ser
     S3_ACCESS_KEY_ID: keys.accessKeyId,
     S3_SECRET_ACCESS_KEY: keys.secretAccessKey,
   };
-  return { env, stop };
+  return { env, addBucket, stop };
 }
 
 function storeFlags(folder: string): Record<string, string | number | boolean> {

@@ -3,6 +3,7 @@ import type { Settings } from '#app/settings.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { type Clock, wallClock } from '#kit/dates/clock.ts';
 import { FolderInUse } from '#kit/db/folder-lock.ts';
+import { createFolder } from '#kit/files/sync.ts';
 import { readBackupName } from '#site/backups/rules.ts';
 import { modeWords, restoreWords, sayRestoreLosses } from '#site/restore/messages.ts';
 import type { ObligationRecord } from '#site/restore/record.rules.ts';
@@ -76,6 +77,8 @@ export async function restoreCommand(
       const restored = await restoreSite(runStep, order);
       return { restored, keyNotice: await restoreKey(settings, restored, replacesSite, io.lang) };
     });
+    // With a server and a bucket, it only awaits the signing key's copy, and the disk may be read-only.
+    await createFolder(settings.dataFolder).catch(() => {});
     printOutcome(manifest, restored, io);
     if (keyNotice) io.err(keyNotice);
     return 0;
