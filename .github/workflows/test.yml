@@ -38,7 +38,8 @@ jobs:
         run: |
           apt-get update
           apt-get install --yes --no-install-recommends postgresql chromium-headless-shell \
-            fonts-dejavu-core fonts-liberation poppler-utils libreoffice-calc libreoffice-writer default-jdk-headless
+            fonts-dejavu-core fonts-liberation poppler-utils libreoffice-calc libreoffice-writer default-jdk-headless \
+            firefox-esr webkit2gtk-driver xvfb
       - name: Install micromamba, with which the hosting tests get their servers
         uses: mamba-org/setup-micromamba@v3
         with:
