@@ -25,33 +25,38 @@ export async function draftStages(visit: Visit, draft: Candidature): Promise<Sta
   const isWritten = filled === writing.all;
   const named = champions?.block?.fr.items.length ?? 0;
   const pageOf = (name: string): string => href(`/candidatures/${draft.slug}/dossier${name}`);
-  const stages: (Stage | null)[] = [
-    champions && {
-      label: w.champions,
-      detail: w.named(named),
-      state: named > 0 ? 'done' : 'to-come',
-      href: href(champions.path),
-    },
+  const vote = voteStage(progress, lang);
+  // An outside call that is not a programme office's asks for none of these: letters and a vote are stages once they are begun.
+  const record = draft.isExternal ? await externalCall(ctx, draft.id) : null;
+  const isOfLabel = !record || (record.call_slug ?? record.office_url) !== null;
+  const stages: (Stage | null | false)[] = [
+    isOfLabel &&
+      champions && {
+        label: w.champions,
+        detail: w.named(named),
+        state: named > 0 ? 'done' : 'to-come',
+        href: href(champions.path),
+      },
     {
       label: w.dossier,
       detail: w.filled(filled, writing.all),
       state: isWritten ? 'done' : 'current',
       href: pageOf(''),
     },
-    {
+    (isOfLabel || asked > 0) && {
       label: dossierNavWords.support[lang],
       detail: asked === 0 ? w.noLetter : w.letters(signed, asked),
       state: awaited > 0 ? 'current' : signed > 0 ? 'done' : 'to-come',
       href: pageOf('/lettres'),
     },
-    { label: w.vote, ...voteStage(progress, lang), href: pageOf('/deliberations') },
+    (isOfLabel || vote.state !== 'to-come') && { label: w.vote, ...vote, href: pageOf('/deliberations') },
     {
       label: dossierNavWords.file[lang],
       ...(await filingStage(visit, draft, isWritten)),
       href: pageOf('/verification'),
     },
   ];
-  return stages.filter((one) => one !== null);
+  return stages.filter((one) => !!one);
 }
 
 /** From the filing to the decision, as the office sees them. None before the filing. */

@@ -1,11 +1,14 @@
 import assert from 'node:assert/strict';
 import { territoryLead } from '../../../test/harness/territories.ts';
 import { paragraph, row, run, table, wordFile } from '../../../test/harness/word-files.ts';
+import { filled as withValues } from '../../../test/harness/wording.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { findCandidature } from '../candidatures/queries.ts';
+import { countedLimit } from '../dossier/answers/rules.ts';
 import { readAnswers } from '../dossier/draft.queries.ts';
 import { questionsOf } from '../dossier/word/headings.rules.ts';
 import { wordImportWords } from '../dossier/word/messages.ts';
+import { teamPageWords } from '../overview/team-page/messages.ts';
 import { externalWords as w, wordFormRefusals } from './messages.ts';
 
 const hint = paragraph(run('Dites à qui il sert, et comment.', '<w:i/>'));
@@ -33,6 +36,10 @@ onPeople('a blank Word form proposes a call’s questions, and the filled form a
   const helps = async () => questionsOf((await stored()).call.content).map(({ why }) => why.fr);
   assert.deepEqual(await helps(), ['', 'Dites à qui il sert, et comment.']);
 
+  const dossier = () => lead.get(`/candidatures/${slug}/dossier`);
+  const wordButton = '.page-actions > a[href$="/dossier/word"]';
+  assert.ok((await dossier()).root.querySelector(wordButton));
+
   const imported = async (file, more = {}) => {
     const page = await lead.get(`/candidatures/${slug}/dossier/word`);
     return lead.send(page.form(wordImportWords.upload), { ...file, ...more });
@@ -46,12 +53,34 @@ onPeople('a blank Word form proposes a call’s questions, and the filled form a
     );
   const written = { 'nom-du-projet': 'Atelier', 'votre-projet': 'Réparer des vélos.' };
   assert.deepEqual(await answers(), written);
+  const { root } = (await dossier())
+    .shows(withValues(teamPageWords.inProgress, 2))
+    .lacks(teamPageWords.noSummary);
+  assert.deepEqual([root.querySelector(wordButton), root.querySelectorAll('.stages li').length], [null, 2]);
 
   const again = await lead.follow(await lead.get(`/candidatures/${slug}/externe/appel`), w.fromWord);
-  const longer = await lead.send(again.form(w.readWord), formOf('', '', row(['Budget', ''])));
+  const longer = await lead.send(
+    again.form(w.readWord),
+    formOf('', '', row(['Budget (1 000 caractères maximum)', ''])),
+  );
   await lead.send(longer.form(w.save));
-  assert.deepEqual(await helps(), ['', 'Dites à qui il sert, et comment.', '']);
-  const corrected = await imported(formOf('Atelier', 'Réparer des vélos.', row(['Budget', '9 000 €'])));
+  assert.deepEqual(await helps(), ['', 'Dites à qui il sert, et comment.', '(1 000 caractères maximum)']);
+  const editor = (await lead.get(`/candidatures/${slug}/dossier/questions/budget`)).root.querySelector(
+    '[data-rich-text]',
+  );
+  assert.equal(editor?.getAttribute('data-limit'), '1000');
+  assert.deepEqual(
+    [
+      'max. 1,500 characters',
+      '200 signes minimum, 800 signes au plus',
+      '500 caractères minimum',
+      '300 mots maximum',
+    ].map(countedLimit),
+    [1500, 800, 50_000, 50_000],
+  );
+  const corrected = await imported(
+    formOf('Atelier', 'Réparer des vélos.', row(['Budget (1 000 caractères maximum)', '9 000 €'])),
+  );
   await lead.send(corrected.form(wordImportWords.apply));
   assert.deepEqual(await answers(), { ...written, budget: '9 000 €' });
 });

@@ -39,7 +39,7 @@ import { earlierAnswers } from './earlier.queries.ts';
 import { limitRefusals, reasonBesideText } from './messages.ts';
 import { questionOutline } from './outline.component.tsx';
 import {
-  answerMax,
+  countedLimit,
   draftImages,
   editableText,
   embedsOf,
@@ -312,7 +312,7 @@ async function answerConflict(
   return drawPage(
     visit,
     answering,
-    <div {...(await editorSettings(visit, candidature))}>
+    <div {...(await editorSettings(visit, answering))}>
       <AnswerConflict visit={visit} {...conflict} />
     </div>,
     { status: 422 },
@@ -322,11 +322,11 @@ async function answerConflict(
 /** The attributes that give syntax 2 to the editor inside their element. */
 async function editorSettings(
   { ctx, lang, href }: Visit,
-  candidature: Candidature,
+  { candidature, place: { question } }: Answering,
 ): Promise<Record<string, string | number>> {
   return {
     'data-rich-text': '',
-    'data-limit': answerMax,
+    'data-limit': countedLimit(`${question.ask[lang]} ${question.why[lang]}`),
     'data-images': href(draftImages(candidature.slug)),
     'data-image-bytes': photoBytesMax,
     'data-blocks': JSON.stringify(await blockChoices(ctx, candidature, lang)),
@@ -356,7 +356,7 @@ async function drawQuestion(visit: Visit, answering: Answering): Promise<Respons
       {visit.url.searchParams.has('fusion') && (
         <Notice kind="info" role="status" text={autosaveWords.merged[lang]} />
       )}
-      <div class="panel answer-editor" {...(await editorSettings(visit, candidature))}>
+      <div class="panel answer-editor" {...(await editorSettings(visit, answering))}>
         <answerForm.Form visit={visit} thing={answering} savedNote={savedNote ?? undefined} />
       </div>
       <EarlierPassages

@@ -85,3 +85,16 @@ export function limitFault({ text, syntax }: WrittenText): LimitFault | null {
 export function draftImages(slug: string): string {
   return `/candidatures/${slug}/dossier/images`;
 }
+
+const characters = String.raw`(?<![\d.,])(\d{1,2}[\s.,]\d{3}|\d{2,5}) ?(?:caract[èe]res|signes|characters)`;
+const statedLimits = [
+  new RegExp(String.raw`${characters},?(?: espaces compris,?)? (?:au )?(?:max|plus\b|at most)`, 'i'),
+  new RegExp(String.raw`\b(?:max(?:imum|\.)?|au plus|at most|up to)(?: de| of| ?:)? ${characters}`, 'i'),
+];
+
+/** What the editor counts up to: the limit that the question states, as in « 1 000 caractères maximum ». It only warns. */
+export function countedLimit(question: string): number {
+  const text = question.replace(/\s+/g, ' ');
+  const stated = statedLimits.flatMap((pattern) => pattern.exec(text)?.[1] ?? [])[0];
+  return Math.min(Number(stated?.replace(/\D/g, '')) || answerMax, answerMax);
+}

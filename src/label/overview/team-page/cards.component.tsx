@@ -13,7 +13,7 @@ import { noteWords } from '../../council-note/messages.ts';
 import { notePath } from '../../council-note/rules.ts';
 import { draftImages } from '../../dossier/answers/rules.ts';
 import type { SavedDraft } from '../../dossier/draft.queries.ts';
-import { missingFrom } from '../../dossier/tasks.rules.ts';
+import { missingFrom, tasksOf } from '../../dossier/tasks.rules.ts';
 import { stageWords } from '../../drafting/messages.ts';
 import type { DraftProgress } from '../../drafting/progress.queries.ts';
 import { oldFigureWords } from '../../filing/old-figures.messages.ts';
@@ -54,7 +54,13 @@ export async function missingCard(visit: Visit, candidature: Candidature, draft:
     ),
   }));
   const toUpdate = old > 0 && <a href={href(checkPath(candidature))}>{oldFigureWords.count[lang](old)}</a>;
-  const count = dossierWords.missingCount[lang](missing.length);
+  const inProgress = tasksOf(candidature.call.content, draft)
+    .flatMap((group) => group.tasks)
+    .filter((task) => task.state === 'in-progress').length;
+  const count =
+    missing.length === 0 && inProgress > 0
+      ? w.inProgress(inProgress)
+      : dossierWords.missingCount[lang](missing.length);
   return (
     <Card id="missing" title={missing.length === 0 && toUpdate ? toUpdate : count}>
       <CardRows rows={rows} />

@@ -10,6 +10,12 @@ export const teamPageWords = {
     fr: (count: number) => `Et ${counted(count, 'fr', 'autre')}, dans la liste ci-dessous.`,
     en: (count: number) => `And ${count} more, in the list below.`,
   },
+  inProgress: {
+    fr: (count: number) =>
+      `Tout est rempli. ${counted(count, 'fr', 'réponse est encore en cours', 'réponses sont encore en cours')}.`,
+    en: (count: number) =>
+      `Everything is filled in. ${counted(count, 'en', 'answer is', 'answers are')} still in progress.`,
+  },
   question: { fr: 'Rédiger', en: 'Write' },
   indicator: { fr: 'Saisir', en: 'Enter' },
   piece: { fr: 'Joindre', en: 'Attach' },

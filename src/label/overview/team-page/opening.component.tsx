@@ -39,18 +39,21 @@ export function OpeningPages(props: Props): VNode {
   );
 }
 
-function SummaryPage({ visit: { lang }, candidature, opening: { content } }: Props): VNode {
+/** An outside call has its own questions, and asks for no summary besides. */
+function SummaryPage({ visit: { lang }, candidature, opening: { content } }: Props): VNode | null {
   const { summary } = content;
   const figures = new PrintedFigures(candidature.call.content, content, lang)
     .keyOnes()
     .slice(0, figuresShown);
+  const showsSummary = Boolean(summary) || !candidature.isExternal;
+  if (!showsSummary && candidature.call.content.indicators.length === 0) return null;
   return (
     <div>
-      <h3>{downloadWords.summary[lang]}</h3>
+      {showsSummary && <h3>{downloadWords.summary[lang]}</h3>}
       {summary ? (
         <p lang={langOf(summary, lang)}>{shortened(textIn(summary, lang), excerptMax)}</p>
       ) : (
-        <p class="muted">{teamPageWords.noSummary[lang]}</p>
+        showsSummary && <p class="muted">{teamPageWords.noSummary[lang]}</p>
       )}
       <h3>{downloadWords.keyFigures[lang]}</h3>
       {figures.length === 0 && <p class="muted">{teamPageWords.noFigure[lang]}</p>}

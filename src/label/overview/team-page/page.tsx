@@ -22,6 +22,7 @@ import { labelPermissions } from '../../core/permissions.ts';
 import { questionnaireWords } from '../../core/questionnaire.messages.ts';
 import { readDraft, type SavedDraft } from '../../dossier/draft.queries.ts';
 import { missingFrom, tasksOf } from '../../dossier/tasks.rules.ts';
+import { uploadPath } from '../../dossier/word/access.page.ts';
 import { visibleTeamwork } from '../../dossier/writing/access.page.ts';
 import { draftProgress } from '../../drafting/progress.queries.ts';
 import { draftStages, filedStages } from '../../drafting/stages.component.ts';
@@ -178,6 +179,11 @@ async function showExternalDossier(
     stages: await headerStages(visit, candidature),
     actions: [
       ...nextSteps(visit, candidature, draft),
+      draft.answers.every(({ text }) => text.trim() === '') && {
+        path: uploadPath(candidature),
+        label: dossierNavWords.word[lang],
+        icon: 'document',
+      },
       { path: `/candidatures/${slug}/externe/appel`, label: w.editCall },
     ],
     notice: visit.url.searchParams.has('enregistre') && { kind: 'success', text: w.saved },
