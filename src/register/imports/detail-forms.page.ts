@@ -131,15 +131,17 @@ function foldedIfMany(questions: Question[], title: string): Question[] {
   return [{ kind: 'group', name: `all-${first.name}`, label: `${title} (${rows})`, folded: true, questions }];
 }
 
-function confirmLabel({ lang }: Visit, { draft: { judged }, content, dues }: Preview): string {
+function confirmLabel({ lang }: Visit, { draft: { judged }, content, dues }: Preview, asks: boolean): string {
   const w = inLang(importStepsWords, lang);
   const { created = 0, updated = 0 } = judged?.counts ?? {};
   const memberships = dues?.items.length ?? 0;
+  // The numbers are the preview's, and an answer changes them.
+  const note = asks ? ` ${w.beforeTicks}` : '';
   if (created + updated > 0) {
     const label = w.confirm(created, updated, [formatNumber(created, lang), formatNumber(updated, lang)]);
-    return memberships > 0 ? `${label}, ${duesWords.count[lang](memberships)}` : label;
+    return (memberships > 0 ? `${label}, ${duesWords.count[lang](memberships)}` : label) + note;
   }
-  if (memberships > 0) return memberWords.importCount[lang](memberships);
+  if (memberships > 0) return memberWords.importCount[lang](memberships) + note;
   return content?.refusesMail ? refusalWords.record[lang] : w.confirmTicked;
 }
 
@@ -154,6 +156,13 @@ export const confirmForm = declareForm({
     const w = inLang(importStepsWords, lang);
     const { id, judged } = preview.draft;
     const { content, dues } = preview;
+    const aboutRows = [
+      ...doubtQuestions(preview.doubtful, lang),
+      ...matchQuestions(preview.matched, lang),
+      ...foldedIfMany(whichQuestions(visit, preview), summaryWords.whichTitle[lang]),
+      ...foldedIfMany(replaceQuestions(visit, preview), summaryWords.replaceTitle[lang]),
+      ...foldedIfMany(confirmQuestions(visit, preview), w.acceptTitle),
+    ];
     return {
       path: `${importsPath}/${id}/application`,
       hidden: { ...progressField, difference: judged?.difference ?? '', asksNames: 'yes' },
@@ -163,17 +172,13 @@ export const confirmForm = declareForm({
       intro: content?.summary,
       questions: [
         ...(hasDues(preview.draft) ? confirmedDuesQuestions(visit) : []),
-        ...doubtQuestions(preview.doubtful, lang),
-        ...matchQuestions(preview.matched, lang),
-        ...foldedIfMany(whichQuestions(visit, preview), summaryWords.whichTitle[lang]),
-        ...foldedIfMany(replaceQuestions(visit, preview), summaryWords.replaceTitle[lang]),
-        ...foldedIfMany(confirmQuestions(visit, preview), w.acceptTitle),
+        ...aboutRows,
         ...(content
           ? [{ kind: 'custom', name: 'rows', label: '', questions: [], draw: () => content.rows } as const]
           : []),
         { kind: 'note', name: 'hint', label: w.confirmHint },
       ],
-      button: confirmLabel(visit, preview),
+      button: confirmLabel(visit, preview, aboutRows.length > 0),
     };
   },
   act: async (visit, { draft, asked, doubtful }, { form, once }) => {

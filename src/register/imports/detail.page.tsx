@@ -32,6 +32,7 @@ import {
   countRemarks,
   firstRemarkedRows,
   type RemarkCount,
+  withoutAccepted,
 } from './changes/summary.queries.ts';
 import { draftChoices } from './choices.queries.ts';
 import { ChangeCounts, ImportRows, ImportSource, OutcomeLinks, rowsTitle } from './detail.component.tsx';
@@ -253,6 +254,7 @@ async function drawSummary(
   const outside = judged.counts.refused + judged.counts.alert;
   const nameIndex = judged.columns.find((column) => column.field === 'name')?.index ?? null;
   const named = await firstRemarkedRows(visit.ctx, one.id, nameIndex);
+  const standing = await withoutAccepted(visit.ctx, one.id, remarks);
   const counts = await countChanges(visit.ctx, one.id);
   // The other columns of an export repeat or describe those that are read.
   const isDescriptive = (heading: string): boolean =>
@@ -302,8 +304,14 @@ async function drawSummary(
       {refusing && <Notice kind="info" text={refusalWords.note[visit.lang](refusing.rows)} />}
       {await drawChanges(visit, one, judged, remarks)}
       <ChangeCounts visit={visit} counts={counts} />
-      <Dropped lang={visit.lang} remarks={remarks} named={named} hidden={counts.get('beside') ?? 0} />
-      {doubtfulCodes(remarks).length > 0 && (
+      <Dropped
+        lang={visit.lang}
+        isDraft={draft}
+        remarks={standing}
+        named={named}
+        hidden={counts.get('beside') ?? 0}
+      />
+      {doubtfulCodes(standing).length > 0 && (
         <p>
           <a href={visit.href(`${path}?voir=doubtful#lignes`)}>{summaryWords.seeDoubtful[visit.lang]}</a>
         </p>
@@ -311,7 +319,9 @@ async function drawSummary(
       {one.state === 'applied' && <NextSteps visit={visit} columns={judged.columns} />}
       <FileLeftOut lang={visit.lang} one={one} choices={choices} />
       {draft && judged.columns.some(isContactColumn) && <p>{summaryWords.contactsToRemove[visit.lang]}</p>}
-      {one.seen.sheets.length === 0 && <p>{summaryWords.contactsRemoved[visit.lang]}</p>}
+      {one.state !== 'undone' && one.seen.sheets.length === 0 && (
+        <p>{summaryWords.contactsRemoved[visit.lang]}</p>
+      )}
       {outside > 0 && (
         <p>
           <a href={visit.href(`${path}/refus.csv`)} data-turbo="false">

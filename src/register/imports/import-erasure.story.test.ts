@@ -76,6 +76,7 @@ onPeople('an imported contact that is erased or expires stays in no table and no
   assert.ok(page.text.includes(summaryWords.contactsRemoved.fr));
   assert.equal((await lead.post(`${preview.path}/colonnes`, {})).status, 200);
   assert.match((await lead.submit(page, importStepsWords.undo.fr)).text, /Annulé le/);
+  (await lead.get(second.path)).lacks(summaryWords.contactsRemoved);
   const names = async () => (await readContacts(world.ctx, 'all')).map((one) => one.name);
   assert.ok((await names()).includes('Paul Fictif-zqpaul'));
 
@@ -87,4 +88,18 @@ onPeople('an imported contact that is erased or expires stays in no table and no
   assert.deepEqual([...(await placesWith(world, paul)), ...(await placesWith(world, anne))], []);
   assert.equal((await lead.get(first.path)).status, 200);
   assert.equal(JSON.parse((await lead.get('/journal/verification?format=json')).body).intact, true);
+});
+
+onPeople('a row that was set aside and then ticked is not said to be left out', async (world) => {
+  const lead = await territoryLead(world, 'Armor', 'lead@armor.invalid');
+  const preview = await judgeList(
+    lead,
+    'Entreprise;Type\nAlgorel;PME\nMme Untel;PME\nUNTEL Camille;PME\nCobaltis;PME\nDelvora;PME\n',
+  );
+  preview.withStatus(200).shows(importStepsWords.beforeTicks);
+  const done = await confirmImport(lead, preview, [3]);
+  const heading = done.root.querySelectorAll('h3').find((one) => one.text === summaryWords.dropped.fr);
+  assert.match(heading?.nextElementSibling?.text ?? '', /^1\D+\(UNTEL Camille, ligne 4\)$/);
+  const again = await judgeList(lead, 'Entreprise;Type\nBioxane;PME\nJean-Pierre Autre;PME\nFulmine;PME\n');
+  (await confirmImport(lead, again, [3])).lacks(summaryWords.dropped);
 });

@@ -164,7 +164,12 @@ onPeople(
       ],
     );
     says(page, identityWords.pair.fr(6, 'Estavele Robotique', 'Estavelle Robotique'));
-    const form = page.form(importStepsWords.confirm.fr(2, 4, ['2', '4']).replace(/\s/g, ' '));
+    const form = page.form(
+      `${importStepsWords.confirm.fr(2, 4, ['2', '4'])} ${importStepsWords.beforeTicks.fr}`.replace(
+        /\s/g,
+        ' ',
+      ),
+    );
     const done = await lead.post(form.action, { ...form.fields, same: '6', rename: '6' });
     assert.deepEqual(
       done.root.querySelectorAll('[aria-labelledby=left] li').map((one) => one.text),

@@ -28,6 +28,7 @@ export const importStepsWords = {
     en: (created: number, _updated: number, texts: readonly [string, string]) =>
       `Import: ${texts[0]} new ${created === 1 ? 'organisation' : 'organisations'}, ${texts[1]} updated`,
   },
+  beforeTicks: { fr: '(avant vos choix ci-dessus)', en: '(before your choices above)' },
   confirmTicked: { fr: 'Importer les lignes cochées', en: 'Import the selected rows' },
   confirmHint: {
     fr: 'Les lignes refusées ne sont pas importées. Vous pourrez annuler tout l’import.',

@@ -235,6 +235,9 @@ export function isAlert(remark: RowRemark): boolean {
 /** Neither a person in their own name nor who asked to leave enters because a list says so. */
 const never: readonly RowCode[] = ['NATURAL_PERSON', 'LEFT_ON_REQUEST', 'ARCHIVED', ...notLocalCodes];
 
+/** The reasons to set a row aside that a tick overrules. */
+export const acceptableCodes: readonly RowCode[] = held.filter((code) => !never.includes(code));
+
 /**
  * May the team import this row as it is, once it looked? A person in their own name enters only with a reason and their
  * consent (CADA 20232868): not by a list.

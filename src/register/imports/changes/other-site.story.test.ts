@@ -71,6 +71,6 @@ onPeople(
     // Another source that confirms a name changes nothing that shows.
     const confirming = await judgeList(lead, 'Nom\nAlgorel\n', { source });
     confirming.shows(`${outcomeNames.updated.fr} (1)`);
-    confirming.form(importStepsWords.confirm.fr(0, 1, ['0', '1']));
+    confirming.form(`${importStepsWords.confirm.fr(0, 1, ['0', '1'])} ${importStepsWords.beforeTicks.fr}`);
   },
 );

@@ -182,9 +182,10 @@ interface DroppedProps {
   readonly named: readonly RemarkedRow[];
   /** How many values are stored without being shown. */
   readonly hidden: number;
+  readonly isDraft: boolean;
 }
 
-export function Dropped({ lang, remarks, named, hidden }: DroppedProps): VNode {
+export function Dropped({ lang, remarks, named, hidden, isDraft }: DroppedProps): VNode {
   const w = inLang(summaryWords, lang);
   const said = ({ code, rows, text }: RemarkCount): string => {
     const first = named.filter((row) => row.code === code).map(({ name, line }) => w.namedRow(name, line));
@@ -194,7 +195,7 @@ export function Dropped({ lang, remarks, named, hidden }: DroppedProps): VNode {
   const dropped = [
     ...remarks
       .filter(({ code }) => isDropped(code))
-      .map((one) => said(one) + (isAcceptable([{ code: one.code }]) ? w.unlessTicked : '')),
+      .map((one) => said(one) + (isDraft && isAcceptable([{ code: one.code }]) ? w.unlessTicked : '')),
     ...(hidden > 0 ? [w.notShown(hidden)] : []),
   ];
   const warnings = remarks.filter(({ code }) => warningCodes.includes(code)).map(said);

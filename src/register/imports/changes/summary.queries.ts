@@ -1,6 +1,6 @@
 import { sql } from 'kysely';
 import type { Reader } from '../../core/territory.queries.ts';
-import type { RowCode } from '../../model/import-row.rules.ts';
+import { acceptableCodes, type RowCode } from '../../model/import-row.rules.ts';
 import { type ImportNow, isWorthShowing } from '../queries.ts';
 
 export interface RemarkCount {
@@ -18,6 +18,24 @@ export async function countRemarks(ctx: Reader, importId: string): Promise<Remar
     from register.import_count as c where c.import_id = ${importId}::uuid and c.subject = 'remark'
     order by 2 desc, 1`.execute(ctx.db);
   return rows;
+}
+
+const isLeftOut = sql`outcome in ('alert', 'refused')`;
+
+/** A row that was set aside and then ticked keeps its remark, but is not counted here. */
+export async function withoutAccepted(
+  ctx: Reader,
+  importId: string,
+  remarks: readonly RemarkCount[],
+): Promise<readonly RemarkCount[]> {
+  if (!remarks.some(({ code }) => acceptableCodes.includes(code))) return remarks;
+  const { rows } = await sql<{ code: RowCode; count: number }>`
+    select remark ->> 'code' as code, count(distinct line)::int from register.import_row, jsonb_array_elements(remarks) as remark
+    where import_id = ${importId}::uuid and ${isLeftOut} group by 1`.execute(ctx.db);
+  const counts = new Map(rows.map(({ code, count }) => [code, count]));
+  return remarks
+    .map((one) => (acceptableCodes.includes(one.code) ? { ...one, rows: counts.get(one.code) ?? 0 } : one))
+    .filter((one) => one.rows > 0);
 }
 
 /** The contacts that a draft adds or updates. Several rows about one organisation may give the same one. */
@@ -53,6 +71,7 @@ export async function firstRemarkedRows(
       select line, cells from register.import_row
       where import_id = c.import_id and line between c.first_line and c.first_line + ${searchedRows}::int
         and remarks @> jsonb_build_array(jsonb_build_object('code', c.code)) and ${isWorthShowing(sql`c.code`)}
+        and (${isLeftOut} or c.code <> all(${acceptableCodes}::text[]))
       order by line limit least(c.count, ${namedMax}::int)) as r
     where c.import_id = ${importId}::uuid and c.subject = 'remark' order by r.line`.execute(ctx.db);
   return rows;
