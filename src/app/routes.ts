@@ -84,7 +84,7 @@ import { completionRoutes } from '#register/completion/routes.ts';
 import { readFirstNames } from '#register/contacts/first-names.queries.ts';
 import { recordSentMail } from '#register/contacts/sent-mail.actions.ts';
 import { filtersOnUnpaid } from '#register/contacts/sent-mail.rules.ts';
-import { closedAmong, privateAmong } from '#register/core/closure.queries.ts';
+import { closedAmong, membersAmong, privateAmong } from '#register/core/closure.queries.ts';
 import { addNamedActor } from '#register/editing/actions.ts';
 import { followUpRoutes } from '#register/follow-ups/routes.ts';
 import { introductionPageRoutes } from '#register/introductions/routes.ts';
@@ -207,6 +207,7 @@ export const mailingSources: MailingSources = {
   filtersOnUnpaid,
   closedAmong,
   privateAmong,
+  membersAmong,
   firstNames: readFirstNames,
   templates: messageTemplates,
   events: invitedEvents,

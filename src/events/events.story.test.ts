@@ -210,7 +210,7 @@ Annulé;Fictif;Max;Fictif;Max;max@exemple.invalid
     w.undo.fr,
   );
   const sent = await sendMail(lead, await openMail(lead, await lead.get(list), 'tout'));
-  assert.ok(sent.path.startsWith(list));
+  assert.match(sent.path, /^\/envois\/[\w-]+\?envoyes=2$/);
   assert.deepEqual(await mailedTo(world), [address('eva'), address('zqmark')]);
   const door = await lead.submit(
     await lead.get(`${base}/presences?q=zoe`),

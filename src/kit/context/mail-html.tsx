@@ -18,6 +18,8 @@ export interface MailPage {
   /** `#rrggbb`. Totem's own without one. */
   readonly colour: string | null;
   readonly logo: MailImage | null;
+  /** The sender's name is then the logo's text alternative. */
+  readonly hidesName?: boolean;
   readonly unsubscribeUrl: string | null;
   readonly cards?: readonly MailCard[];
   /** The cards' pictures, by their hash. */
@@ -145,13 +147,13 @@ function Letter(mail: MailPage): VNode {
             {logo && (
               <img
                 src={`cid:${logo.cid}`}
-                alt=""
+                alt={mail.hidesName ? sender : ''}
                 width={logo.width}
                 height={logo.height}
                 style="margin-right:12px;border:0;vertical-align:middle"
               />
             )}
-            <span style="vertical-align:middle">{sender}</span>
+            {!(logo && mail.hidesName) && <span style="vertical-align:middle">{sender}</span>}
           </td>
         </tr>
         <tr>

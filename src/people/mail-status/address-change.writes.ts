@@ -4,7 +4,9 @@ import type { AddressMove } from '#kit/context/declaration-shape.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
 import type { Revocation } from '../links/writes.ts';
+import { dropMessages } from '../waiting-mail/writes.ts';
 import { hashedAddress } from './rules.ts';
+import { refusedAddresses } from './writes.ts';
 
 export interface AddressChange extends AddressMove {
   /** `nothing` is for a successor. `refusals` is for a change whose author may not move what that address did. */
@@ -45,6 +47,32 @@ export async function changeAddresses(
   );
   const moves = changes.filter((one) => one.follows === 'everything');
   for (const { followAddresses } of data) await followAddresses?.(tx, moves, at);
+  await moveWaitingMailings(tx, moves);
+}
+
+/** A message is dropped if the new address has its own from that mailing, or refuses mailings. Somebody who shares the former one keeps it. */
+async function moveWaitingMailings(tx: Tx, moves: readonly AddressMove[]): Promise<void> {
+  const own = moves.filter(({ from, to, isShared }) => !isShared && from !== to);
+  if (own.length === 0) return;
+  const { rows } = await sql<{ id: string; to: string; organisationId: string }>`
+    select m.id, "to", sender.id as "organisationId"
+    from jsonb_to_recordset(${rowsAsJson(own)}::jsonb) as given ("from" text, "to" text, "territoryId" uuid)
+    join people.outbox_message as m on lower(m.recipient) = "from"
+    left join people.mandate as held on held.id = m.mandate_id
+    cross join lateral (select coalesce(held.organisation_id, m.organisation_id) as id) as sender
+    where m.state = 'waiting' and m.bulk and m.mailing_id is not null and ("territoryId" is null or sender.id = "territoryId")
+    for update of m`.execute(tx);
+  for (const { id, to, organisationId } of rows) {
+    const hashes = hashedAddress(to);
+    const refuses = (await refusedAddresses(tx, { organisationId }, [hashes])).size > 0;
+    const { rows: moved } = await sql`with moved as (
+        update people.outbox_message as m set recipient = ${to} where id = ${id} and ${!refuses} and not exists (
+          select from people.outbox_message where mailing_id = m.mailing_id and lower(recipient) = ${to}
+            and text_rank is not distinct from m.text_rank) returning id),
+      link as (update people.unsubscribe_link set mailbox_hash = ${hashes.mailboxHash} where message_id in (select id from moved))
+      select id from moved`.execute(tx);
+    if (moved.length === 0) await dropMessages(tx, sql`id = ${id}`, refuses ? 'refused' : 'outdated');
+  }
 }
 
 const isInScope = sql`("territoryId" is null or organisation_id = "territoryId")`;

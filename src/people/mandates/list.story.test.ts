@@ -76,7 +76,7 @@ onPeople(
     const done = await sendMail(lead, form);
     const people = new Set(rowNames(page)).size;
     assert.ok(people < rowNames(page).length);
-    assert.equal(done.path, `/mandats?tri=nom&envoyes=${people}`);
+    assert.match(done.path, new RegExp(`^/envois/[\\w-]+\\?envoyes=${people}$`));
     assert.equal((await sendMail(lead, form)).path, '/mandats?tri=nom');
     assert.equal((await mailedTo(world)).length, people);
     assert.deepEqual(await sqlOn(world, "select data from journal.entry where event = 'mailing.queued'"), [

@@ -71,6 +71,7 @@ export async function mailParts(
     sender: senderName,
     colour: look.colour,
     logo: image && { cid, width: Math.ceil(image.width / 2), height: Math.ceil(image.height / 2) },
+    hidesName: look.hidesName === true,
     unsubscribeUrl: bulk ? unsubscribeUrlIn(body) : null,
     cards,
     images,

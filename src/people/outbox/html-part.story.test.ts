@@ -18,6 +18,7 @@ onPeople(
     const lead = await world.enter('mandate/territory-lead');
     await lead.send((await lead.get('/territoire/identite')).form(settingsWords.save), {
       colour: '#7a1fa2',
+      hidesName: true,
       files: new File([logo], 'logo.svg'),
     });
     const at = world.ctx.now();
@@ -55,6 +56,7 @@ onPeople(
     for (const part of ['#7a1fa2', '&lt;b>Merci', `href="${unsubscribeUrl}"`])
       assert.ok(html.includes(part), part);
     assert.deepEqual(html.match(/src="[^"]*"/g), ['src="cid:logo@totem"']);
+    assert.match(html, /<img src="cid:logo@totem" alt="[^"]+"[^>]*><\/td>/);
     const raw = server.texts[1] ?? '';
     assert.deepEqual(raw.match(/(?<=^Content-Type: )(text|image|application)\/\w+/gm), [
       'text/plain',

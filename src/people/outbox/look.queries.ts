@@ -10,6 +10,8 @@ export interface SenderLook {
   readonly colour: string | null;
   /** The SHA-256 of a stored file. */
   readonly logo: string | null;
+  /** The logo has the name in it. */
+  readonly hidesName?: boolean;
   /** Read when a mailing leaves. `urls` are the addresses that its text marks as cards. */
   readonly mailing?: (ctx: Ctx, recipient: string, urls: readonly string[]) => Promise<MailingDetails>;
 }

@@ -138,16 +138,16 @@ export function scheduleMailing(
   });
 }
 
-/** Puts all the messages in the outbox in one transaction, and answers how many. */
+/** Puts all the messages in the outbox in one transaction, and answers the mailing's id and how many. */
 export function sendMailing(
   ctx: Ctx,
   request: MailingRequest,
   { values, once }: Sent,
-): Promise<Result<number, Refusal>> {
+): Promise<Result<{ id: string; count: number }, Refusal>> {
   const at = ctx.now();
   return writeMailing(ctx, request, { state: 'queued', sendAt: at, once }, async (tx, id) => {
     const refusal = refusalOf(request, values.seen);
-    return refusal ? refuse(refusal) : ok(await queueMessages(tx, ctx, request, id, at));
+    return refusal ? refuse(refusal) : ok({ id, count: await queueMessages(tx, ctx, request, id, at) });
   });
 }
 

@@ -217,8 +217,11 @@ async function submit(
     return stored.ok ? ok(mailingPath({ id: stored.value })) : stored;
   }
   const done = await sendMailing(ctx, request, sent);
-  const back = request.event?.guestsPath ?? state.audience.back;
-  return done.ok ? ok(`${back}${back.includes('?') ? '&' : '?'}envoyes=${done.value}`) : done;
+  if (!done.ok) return done;
+  // A post of release 0.9 lacks `groupsAsked`, and goes back to its list.
+  const isFromPage = (await hiddenField(visit, 'groupsAsked')) !== '';
+  const next = request.event?.guestsPath ?? (isFromPage ? mailingPath(done.value) : state.audience.back);
+  return ok(`${next}${next.includes('?') ? '&' : '?'}envoyes=${done.value.count}`);
 }
 
 /** `visit` opens a scheduled mailing's form. It is sent unless something came up that its author was not shown. */

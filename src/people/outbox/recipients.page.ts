@@ -26,6 +26,7 @@ export interface OrganisationSources {
   closedAmong(ctx: Ctx, actorIds: readonly string[]): Promise<ReadonlyMap<string, string>>;
   /** The ids of those that only the team sees. */
   privateAmong(ctx: Ctx, actorIds: readonly string[]): Promise<ReadonlySet<string>>;
+  membersAmong(ctx: Ctx, actorIds: readonly string[]): Promise<ReadonlySet<string>>;
 }
 
 export interface Chosen {
@@ -38,18 +39,22 @@ export interface Chosen {
   readonly skippedGroups: readonly AudienceGroup[];
 }
 
-async function withProspects(
+/** A contact is among the members, the prospects or the other contacts, as their organisation is. */
+async function withContactGroups(
   ctx: Ctx,
   recipients: readonly Recipient[],
   sources: OrganisationSources,
 ): Promise<Recipient[]> {
   const ids = recipients.flatMap((one) => (one.groups && one.actorId) || []);
-  const prospects = ids.length > 0 ? await sources.privateAmong(ctx, ids) : new Set();
-  return recipients.map((one) =>
-    one.groups && prospects.has(one.actorId ?? '')
-      ? { ...one, groups: one.groups.map((group) => (group === 'contacts' ? 'prospects' : group)) }
-      : one,
-  );
+  if (ids.length === 0) return [...recipients];
+  const [members, prospects] = [await sources.membersAmong(ctx, ids), await sources.privateAmong(ctx, ids)];
+  return recipients.map((one) => {
+    const id = one.actorId ?? '';
+    const own = members.has(id) ? 'members' : prospects.has(id) && 'prospects';
+    return one.groups && own
+      ? { ...one, groups: one.groups.map((group) => (group === 'contacts' ? own : group)) }
+      : one;
+  });
 }
 
 /** A single group needs no box, unless it is left out by default or by the draft. */
@@ -82,7 +87,7 @@ export async function chooseRecipients(
 ): Promise<Chosen> {
   const { ctx, lang } = visit;
   const hidden = await addressesHiddenFromDemo(visit);
-  const recipients = await withProspects(ctx, selected, sources);
+  const recipients = await withContactGroups(ctx, selected, sources);
   const whole = mailingTo(recipients, hidden);
   const reachable = recipients.filter((one) => !one.excluded && one.addresses.length > 0);
   const closed = await sources.closedAmong(

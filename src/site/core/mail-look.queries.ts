@@ -17,7 +17,8 @@ export async function senderLookOf(
       select o.id from people.outbox_message as m left join people.mandate as held on held.id = m.mandate_id
       join people.organisation as o on o.id = coalesce(held.organisation_id, m.organisation_id)
       where m.id = ${messageId} and o.kind not in ('instance', 'company', 'applicant'))
-    select territory.id as "territoryId", content ->> 'colour' as colour, content -> 'logo' ->> 'sha256' as logo
+    select territory.id as "territoryId", content ->> 'colour' as colour, content -> 'logo' ->> 'sha256' as logo,
+      content ->> 'hidesName' is not distinct from 'true' as "hidesName"
     from people.organisation as territory
     cross join lateral (select territory.id in (select organisation_id from people.main_organisation)
       and not exists (select from site.settings where not runs @> '["territory"]') as is_root) as site

@@ -16,6 +16,7 @@ import { storedRow, storedRows } from '../../../../test/harness/stored.ts';
 import { territoryLead } from '../../../../test/harness/territories.ts';
 import { filled } from '../../../../test/harness/wording.ts';
 import { onPeople, type World } from '../../../../test/harness/world.ts';
+import { hashedAddress } from '../../mail-status/rules.ts';
 import { eraseExpiredMail } from '../../privacy/retention.actions.ts';
 import { deliverOutbox } from '../delivery.actions.ts';
 import { mailingRefusals, mailingWords as w } from '../mailing.messages.ts';
@@ -186,7 +187,10 @@ onPeople('prospects are left out of the proposal, and namesakes are counted', as
   const tagged = { subject: 'Ancien', text: 'Bonjour *|FNAME|*,' };
   assert.deepEqual((await lead.send(form, tagged)).refusals(mailingRefusals), { text: 'FOREIGN_TAG' });
   const { once, list, seen } = form.fields;
-  await lead.post(form.action, { once, list, seen, ...tagged });
+  assert.match(
+    (await lead.post(form.action, { once, list, seen, ...tagged })).path,
+    /^\/territoire\/personnes/,
+  );
   assert.equal((await mailedTo(world, 'Ancien')).length, 3);
 });
 
@@ -443,10 +447,57 @@ onPeople('erasures, new addresses and retention reach paused and scheduled maili
 
   const next = await world.enter('mandate/territory-lead');
   await next.send((await next.get(path)).form(h.resume));
-  await deliveredMail(world);
+  const resumed = await deliveredMail(world);
+  assert.deepEqual(resumed.map((one) => one.to).sort(), ['n4', 'n5', 'n6'].map(address));
   world.at('2028-06-01T09:00:00Z');
   await eraseExpiredMail(world.ctx);
   assert.deepEqual(await whenDue(world, '2028-06-01T09:00:00Z'), [' queued', ' queued']);
   await sqlOn(world, 'delete from people.mailing where id <> $1', [path.split('/').at(-1)]);
   assert.deepEqual(await countsOf(world), { sent: 3, waiting: 0, failed: 0, dropped: 2, unsubscribed: 1 });
 });
+
+onPeople('contacts of a member company are members, even if it is not published', async (world) => {
+  const lead = await withSubscribers(world, 0);
+  await withCompanies(world, ['Alpha', 'Beta', 'Gamma']);
+  await saveForm(lead, '/acteurs/beta/modifier', { visibility: 'team' });
+  await sqlOn(
+    world,
+    `insert into register.membership (id, territory_id, year, holder, actor_id, paid)
+     select gen_random_uuid(), register.main_territory(), case slug when 'gamma' then 2024 else 2026 end, id, id, false
+     from register.actor`,
+  );
+  const write = async (subject, answers) =>
+    lead.send((await lead.get(everybody)).form(w.send), { ...letter, subject, ...answers });
+  const sent = await write('Lettre', { 'to-contacts': false });
+  assert.equal(sent.path, `${await pathOf(world)}?envoyes=2`);
+  assert.deepEqual(await mailedTo(world, 'Lettre'), [address('alpha'), address('beta')]);
+  await write('Autres', { 'to-members': false });
+  assert.deepEqual(await mailedTo(world, 'Autres'), [address('gamma')]);
+});
+
+onPeople(
+  'a waiting message follows a corrected address with its link, unless that one refuses',
+  async (world) => {
+    const lead = await withSubscribers(world, 3);
+    await lead.send((await lead.get(everybody)).form(w.send), letter);
+    await saveForm(lead, '/territoire/personnes/selection/envois?selection=tout&q=n3@', {
+      status: 'objected',
+    });
+    for (const [from, to] of [
+      ['n1', 'n6'],
+      ['n2', 'n3+bis'],
+    ]) {
+      const { id } = await storedRow(world, 'register.subscriber', { email: address(from) });
+      await saveForm(lead, `/territoire/personnes/${id}/modifier`, { email: address(to) });
+    }
+    const sent = (await deliveredMail(world)).filter((one) => one.subject === 'Lettre');
+    assert.deepEqual(
+      sent.map((one) => one.to),
+      [address('n6')],
+    );
+    await world.visitor().post(new URL(sent[0].unsubscribeUrl).pathname, { act: 'unsubscribe' });
+    await storedRow(world, 'people.unsubscription', {
+      mailbox_hash: hashedAddress(address('n6')).mailboxHash,
+    });
+  },
+);

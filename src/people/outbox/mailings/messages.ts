@@ -146,8 +146,8 @@ export const linkWords: Readonly<Record<DoubtfulLink['kind'], Said>> = {
 export const writingWords = {
   groups: { fr: 'Groupes destinataires', en: 'Groups to write to' },
   groupsHint: {
-    fr: 'Une personne qui est dans plusieurs groupes reçoit un seul courriel.',
-    en: 'Somebody who is in several groups gets one email.',
+    fr: 'Les contacts d’une organisation adhérente comptent seulement parmi les adhérents. Une personne qui est dans plusieurs groupes reçoit un seul courriel.',
+    en: 'Contacts of a member organisation count only as members. Somebody who is in several groups gets one email.',
   },
   groupSkipped: { fr: 'groupe non choisi', en: 'group not chosen' },
   when: { fr: 'Départ', en: 'When to send' },

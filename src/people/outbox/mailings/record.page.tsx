@@ -4,10 +4,12 @@ import { scopeKindOfMandate } from '#kit/context/scope.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { loneAddresses, withCardMarks } from '#kit/formats/mail-cards.ts';
 import { byField } from '#kit/forms/declare-form.tsx';
+import { mailOutcome } from '#kit/forms/mail-outcome.ts';
 import { frameWords } from '#kit/http/messages.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { mailingsPath, ownMailPath } from '#kit/lists/list.ts';
+import { listWords } from '#kit/lists/messages.ts';
 import { Unknown } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -199,11 +201,13 @@ export function mailingScreens(news: NewsSource): ActScreens {
   const show: Screen = async (visit) => {
     const { lang } = visit;
     const mailing = await loadMailing(visit);
+    const queued = /^[1-9]\d{0,4}$/.exec(visit.url.searchParams.get('envoyes') ?? '');
     return page(visit, {
       title: mailingTitle(mailing, lang),
       heading: { state: <StateBadge lang={lang} mailing={mailing} /> },
       crumbs: [{ path: mailingsPath, label: historyWords.title[lang] }],
       actions: actionsOf(visit, mailing),
+      notice: queued && mailOutcome(visit, listWords.queued[lang](Number(queued[0]))),
       body: (
         <>
           <HoldNotice lang={lang} mailing={mailing} />
