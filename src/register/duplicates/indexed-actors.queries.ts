@@ -19,13 +19,12 @@ export async function indexedActors(ctx: Reader, those: Those): Promise<IndexedA
   const { rows } = await sql<{ actors: ActorCells[] | null }>`
     select json_agg(array[id::text, name, siren, website, commune_code, country]) as actors
     from register.actor as a where ${isListed}`.execute(ctx.db);
-  const others = await sql<OtherValue>`
-    select distinct a.id, v.field = 'siren' as "isSiren", v.content #>> '{}' as text
-    from register.standing_value as v join register.actor as a on a.id = v.actor_id
-    where ${isListed} and ${those('v.actor_id')} and v.field in ('name', 'other_names', 'siren') and jsonb_typeof(v.content) = 'string'
-      and v.content #>> '{}' <> case v.field when 'siren' then a.siren else a.name end order by text`.execute(
-    ctx.db,
-  );
+  // Looked up for each actor: in a join, the database may sort the list of ids again for each value.
+  const others = await sql<OtherValue>`select distinct a.id, other.* from register.actor as a, lateral (
+      select v.field = 'siren' as "isSiren", v.content #>> '{}' as text from register.standing_value as v
+      where v.actor_id = a.id and v.field in ('name', 'other_names', 'siren') and jsonb_typeof(v.content) = 'string'
+        and v.content #>> '{}' <> case v.field when 'siren' then a.siren else a.name end offset 0
+    ) as other where ${isListed} order by text`.execute(ctx.db);
   const byActor = Map.groupBy(others.rows, (one) => one.id);
   const textsOf = (id: string, isSiren: boolean): string[] =>
     byActor.get(id)?.flatMap((one) => (one.isSiren === isSiren ? one.text : [])) ?? [];
