@@ -92,7 +92,7 @@ CREATE INDEX actor_sort_name ON register.actor (territory_id, sort_name COLLATE 
 CREATE INDEX actor_survivor ON register.actor (survivor_id) WHERE survivor_id IS NOT NULL;
 CREATE INDEX actor_team_only ON register.actor (id) WHERE visibility = 'team';
 CREATE INDEX actor_with_subdomains ON register.actor (territory_id) WHERE subdomains <> '{}'::text[];
-CREATE TRIGGER actor_change_noted BEFORE INSERT OR UPDATE ON register.actor FOR EACH ROW EXECUTE FUNCTION register.note_actor_change();
+CREATE TRIGGER actor_change_noted BEFORE UPDATE ON register.actor FOR EACH ROW EXECUTE FUNCTION register.note_actor_change();
 CREATE TRIGGER actor_state_noted AFTER UPDATE OF state, survivor_id ON register.actor FOR EACH ROW WHEN (old.state <> new.state OR old.survivor_id IS DISTINCT FROM new.survivor_id) EXECUTE FUNCTION register.note_linked();
 CREATE TRIGGER actor_translation BEFORE UPDATE OF summary_fr, summary_en ON register.actor FOR EACH ROW WHEN (old.summary_en IS NOT NULL AND (old.summary_fr IS DISTINCT FROM new.summary_fr OR old.summary_en IS DISTINCT FROM new.summary_en)) EXECUTE FUNCTION register.note_outdated_translation();
 CREATE TRIGGER company_renamed AFTER UPDATE OF name ON register.actor FOR EACH ROW WHEN (old.name IS DISTINCT FROM new.name) EXECUTE FUNCTION register.rename_company();
@@ -930,6 +930,7 @@ CREATE TABLE register.import (
   CONSTRAINT import_undone CHECK ((undone_at IS NOT NULL) = (state = 'undone') AND (undone_at IS NULL) = (undone_by IS NULL))
 );
 CREATE INDEX import_of_file ON register.import (file_sha256);
+CREATE TRIGGER import_actors_exist BEFORE UPDATE OF state ON register.import FOR EACH ROW WHEN (new.state = 'applied') EXECUTE FUNCTION register.refuse_missing_actors();
 CREATE TRIGGER import_kept BEFORE DELETE OR UPDATE ON register.import FOR EACH ROW EXECUTE FUNCTION register.refuse_import_change();
 
 CREATE TABLE register.import_choice (
@@ -1014,7 +1015,6 @@ CREATE TABLE register.import_row (
   source jsonb,
   site jsonb,
   CONSTRAINT import_row_line PRIMARY KEY (import_id, line),
-  FOREIGN KEY (actor_id) REFERENCES register.actor(id),
   CHECK (line > 0),
   CHECK (outcome IN ('created', 'updated', 'unchanged', 'refused', 'alert')),
   FOREIGN KEY (import_id) REFERENCES register.import(id) /* checked by statement */
@@ -3049,6 +3049,19 @@ begin
     raise exception 'ROWS_ARE_ONLY_ADDED';
   end if;
   return case tg_op when 'DELETE' then old else new end;
+end $function$;
+
+CREATE OR REPLACE FUNCTION register.refuse_missing_actors()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET jit TO 'off'
+AS $function$
+begin
+  if exists (select from register.import_row as r where r.import_id = new.id and r.actor_id is not null
+      and (select true from register.actor as a where a.id = r.actor_id) is null) then
+    raise foreign_key_violation using constraint = 'import_row_actor_id_fkey', message = 'IMPORT_ROW_WITHOUT_ACTOR';
+  end if;
+  return new;
 end $function$;
 
 CREATE OR REPLACE FUNCTION register.refuse_survivor_withdrawal()

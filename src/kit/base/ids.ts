@@ -10,6 +10,16 @@ export function newId(at: Date): string {
   return `${time.slice(0, 8)}-${time.slice(8)}-7${randomUUID().slice(15)}`;
 }
 
+/** Makes such ids in increasing order (RFC 9562 §6.2), which indexes take in faster. They show the order in which rows were written. */
+export function orderedIds(at: Date): () => string {
+  const start = newId(at).slice(0, 15);
+  let count = 0;
+  return () => {
+    const digits = (count++).toString(16).padStart(6, '0').slice(-6);
+    return `${start}${digits.slice(0, 3)}-8${digits.slice(3)}${randomUUID().slice(23)}`;
+  };
+}
+
 /** When `newId` made this id. Null for any other kind of id. */
 export function timeOfId(id: string): Date | null {
   return id[14] === '7' ? new Date(Number.parseInt(id.slice(0, 8) + id.slice(9, 13), 16)) : null;

@@ -70,7 +70,8 @@ export async function applyImport(
       const held = found(await holdImport(tx, acting.organisationId, given.id));
       if (!mayImport(held.state, 'apply')) return refuse('NOT_A_DRAFT');
       reportProgress(ctx, 'checking');
-      const judged = await judgedAgain({ ...ctx, db: tx }, held, given, acting.id);
+      const kept = await takePlan({ ...ctx, db: tx }, held.id, acting.id);
+      const judged = await judgedAgain({ ...ctx, db: tx }, held, given, kept?.plan ?? null);
       if (!judged.ok) return judged;
       const { plan, shown } = judged.value;
       const confirmed = { shown: shown.rows, ticked: plan.rows, ...given.dues };
@@ -89,7 +90,7 @@ export async function applyImport(
         plan,
         author: { acting, at },
         columns,
-        isTicked: hasTicks(given),
+        kept,
         tell: (done, total) => reportProgress(ctx, 'writing', done, total),
       });
       if (dues.value) await storeDues(tx, ctx, held.id, dues.value, idOf);
@@ -117,11 +118,10 @@ async function judgedAgain(
   ctx: Ctx,
   held: ImportNow,
   given: Confirmation,
-  mandateId: string,
+  kept: ImportPlan | null,
 ): Promise<Result<Readonly<Record<'plan' | 'shown', ImportPlan>>, ApplyRefusal>> {
   const { judged } = held;
   if (judged === null || held.holdsFacts) return refuse('NOT_JUDGED');
-  const kept = await takePlan(ctx, held.id, mandateId);
   const plans = Number(kept === null) + Number(hasTicks(given));
   const rows: Sequence<ChosenRow> = plans === 0 || kept?.list ? [] : await readStoredRows(ctx.db, held.id);
   let steps = 0;

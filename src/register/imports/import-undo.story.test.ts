@@ -174,7 +174,7 @@ story('a failure in the middle of writing leaves nothing, says so, and may be tr
   const before = await held(world);
   const connection = await world.source.acquire();
   await connection.exec(`create function register.fail() returns trigger language plpgsql as $$ begin raise exception 'cut'; end $$;
-    create trigger fail before update on register.import_row execute function register.fail()`);
+    create trigger fail before insert on register.import_row execute function register.fail()`);
   world.source.release(connection);
   const log = world.parts.log;
   Object.assign(world.parts, { log: () => {} });

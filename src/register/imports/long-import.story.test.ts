@@ -8,7 +8,7 @@ import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts'
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { storedRows } from '../../../test/harness/stored.ts';
 import { onPeople } from '../../../test/harness/world.ts';
-import { keepPlan, keptFromRows, takePlan } from './batches/kept-plan.actions.ts';
+import { forgetPlan, keepPlan, keptFromRows, takePlan } from './batches/kept-plan.actions.ts';
 import { importRefusals, importStepsWords } from './steps.messages.ts';
 
 const names = Array.from(
@@ -77,6 +77,53 @@ onPeople(
   },
 );
 
+onPeople('confirming a long list writes again only the rows that a tick changes', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const file = ['Nom', 'www.exemple.invalid', ...names, names[0], 'www.autre.invalid'].join('\n');
+  const connection = await world.source.acquire();
+  world.source.release(connection);
+  const confirmed = async (ticked: number[], isKept: boolean) => {
+    await connection.exec('savepoint before_import');
+    const preview = await judgeList(lead, file);
+    const id = preview.path.split(/[/?]/)[3] ?? '';
+    const places = () => sqlOn(world, 'select line, ctid::text from register.import_row order by line');
+    const before = await places();
+    if (!isKept) forgetPlan(world.ctx, id);
+    await confirmImport(lead, preview, ticked);
+    const written = (await places())
+      .filter(({ ctid }, at) => ctid !== before[at]?.ctid)
+      .map(({ line }) => line);
+    const rows = await sqlOn(
+      world,
+      `select line, cells, outcome, remarks, changes, a.slug, actor_id is null as alone
+      from register.import_row left join register.actor as a on a.id = actor_id order by line`,
+    );
+    const counts = await sqlOn(world, 'select code, count, first_line from register.import_count order by 1');
+    await connection.exec('rollback to before_import');
+    return { written, stored: { rows, counts } };
+  };
+  for (const ticked of [[], [2]]) {
+    const { written, stored } = await confirmed(ticked, true);
+    assert.deepEqual(written, ticked);
+    assert.equal(new Set(stored.rows.flatMap(({ slug }) => slug ?? [])).size, names.length + ticked.length);
+    assert.deepEqual(stored, (await confirmed(ticked, false)).stored, 'as if it were planned again');
+  }
+});
+
+onPeople('an import is not applied while a row names an organisation that does not exist', async (world) => {
+  await judgeList(await world.enter('mandate/territory-lead'), 'Nom\nCorolle');
+  const connection = await world.source.acquire();
+  try {
+    await connection.exec('savepoint draft');
+    await assert.rejects(connection.exec(`update register.import set state = 'applied'`), {
+      constraint: 'import_row_actor_id_fkey',
+    });
+    await connection.exec('rollback to draft');
+  } finally {
+    world.source.release(connection);
+  }
+});
+
 onPeople(
   'a kept plan outlives what other modules do, and no write of people or the register',
   async (world) => {
@@ -88,7 +135,10 @@ onPeople(
       keepPlan(world.ctx, { importId: 'import', mandateId: 'mandate', since, plan });
       return takePlan(world.ctx, 'import', 'mandate');
     };
-    assert.equal(await takenAfter('network/member/1', 'register/import/1', 'council/sitting/1'), plan);
+    assert.equal(
+      (await takenAfter('network/member/1', 'register/import/1', 'council/sitting/1'))?.plan,
+      plan,
+    );
     assert.equal(await takenAfter('register/import/1', 'register/actor/1'), null);
     assert.equal(await takenAfter('register/import/1', 'people/person/1'), null);
   },

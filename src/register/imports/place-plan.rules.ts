@@ -1,4 +1,4 @@
-import { assert, present } from '#kit/base/result.ts';
+import { assert } from '#kit/base/result.ts';
 import { type Choices, shownColumns } from '../actors/values.rules.ts';
 import { newSlug } from '../core/actor.rules.ts';
 import type { Visibility } from '../core/visibility.rules.ts';
@@ -11,8 +11,6 @@ import { isTeamOnly } from './visibility/rules.ts';
 /** What some rows of a plan write, once those they create have an id and an address. */
 export interface PlacedRows {
   readonly rows: readonly PlannedRow[];
-  /** Those of them that are about a new actor. */
-  readonly rowsOfCreated: readonly PlannedRow[];
   readonly created: readonly {
     readonly id: string;
     readonly slug: string;
@@ -20,6 +18,7 @@ export interface PlacedRows {
     readonly visibility: Visibility;
   }[];
   readonly values: readonly {
+    readonly id: string;
     readonly actorId: string;
     readonly field: ActorField;
     readonly content: FieldContent;
@@ -47,79 +46,63 @@ export type PlacedSite = ActorSite &
   Pick<PlacedLink, 'line' | 'sourceId' | 'mark'> & { readonly actorId: string };
 
 export interface Naming {
+  readonly idOf: ActorIds;
+  newId(): string;
+  originOf(row: PlannedRow): PlanOrigin;
   /** Those that are taken. New ones are added. */
   readonly slugs: Set<string>;
   /** The name that a new actor will show, where it is not that of its first row. */
   readonly names: ReadonlyMap<string, string>;
 }
 
-/** Gives each actor that a plan creates its id and its address, and the columns that its values show. Rows come in the file's order. */
-export class PlanPlacer {
-  readonly #naming: Naming;
-  readonly #originOf: (row: PlannedRow) => PlanOrigin;
-  readonly #newId: () => string;
-  /** By the line that creates the actor. */
-  readonly #ids = new Map<number, string>();
+/** The id of an actor that a plan names. A new one keeps the id that it is given at first. */
+export type ActorIds = (actor: string) => string;
 
-  constructor(naming: Naming, originOf: (row: PlannedRow) => PlanOrigin, newId: () => string) {
-    this.#naming = naming;
-    this.#originOf = originOf;
-    this.#newId = newId;
-  }
+export function actorIds(newId: () => string): ActorIds {
+  const ids = new Map<string, string>();
+  return (actor) => {
+    if (actor.startsWith('line:') && !ids.has(actor)) ids.set(actor, newId());
+    return ids.get(actor) ?? actor;
+  };
+}
 
-  /** The id of an actor that the plan names. A new one must have been placed. */
-  idOf(actor: string): string {
-    if (!actor.startsWith('line:')) return actor;
-    return present(this.#ids.get(Number(actor.slice(5))), 'a new actor was given its id');
-  }
-
-  withId(row: PlannedRow): PlannedRow {
-    return row.actor?.startsWith('line:') ? { ...row, actor: this.idOf(row.actor) } : row;
-  }
-
-  place(planned: readonly PlannedRow[]): PlacedRows {
-    const fresh = new Map<string, { readonly first: PlannedRow; readonly values: FieldValue[] }>();
-    for (const row of planned) {
-      if (row.outcome !== 'created' || row.actor !== `line:${row.line}`) continue;
-      const id = this.#newId();
-      this.#ids.set(row.line, id);
-      fresh.set(id, { first: row, values: [] });
+/** Gives each actor that a plan creates its address, and the columns that its values show. Rows come in the file's order. */
+export function placeRows(planned: readonly PlannedRow[], naming: Naming): PlacedRows {
+  const fresh = new Map<string, { readonly first: PlannedRow; readonly values: FieldValue[] }>();
+  const { idOf, newId, originOf, slugs, names } = naming;
+  for (const row of planned)
+    if (row.outcome === 'created' && row.actor === `line:${row.line}`)
+      fresh.set(idOf(row.actor), { first: row, values: [] });
+  const rows = planned.map((row) => ({ ...row, actor: row.actor && idOf(row.actor) }));
+  const values: PlacedRows['values'][number][] = [];
+  const touched = new Set<string>();
+  for (const row of rows) {
+    const { actor: actorId, line } = row;
+    if (actorId === null) continue;
+    const { sourceId, sourceKey, mark, readOn } = originOf(row);
+    const own = fresh.get(actorId)?.values;
+    for (const { field, after: content } of row.changes) {
+      values.push({ id: newId(), actorId, field, content, line, sourceId, mark });
+      if (own) own.push({ id: '', field, content, sourceId, sourceKey, mark, readOn, rank: own.length });
+      else touched.add(actorId);
     }
-    const rows = planned.map((row) => this.withId(row));
-    const values: PlacedRows['values'][number][] = [];
-    const touched = new Set<string>();
-    for (const row of rows) {
-      const { actor: actorId, line } = row;
-      if (actorId === null) continue;
-      const { sourceId, sourceKey, mark, readOn } = this.#originOf(row);
-      const own = fresh.get(actorId)?.values;
-      for (const { field, after: content } of row.changes) {
-        values.push({ actorId, field, content, line, sourceId, mark });
-        if (own) own.push({ id: '', field, content, sourceId, sourceKey, mark, readOn, rank: own.length });
-        else touched.add(actorId);
-      }
-    }
-    return {
-      rows,
-      rowsOfCreated: rows.filter((row, at) => row !== planned[at]),
-      created: [...fresh].map(([id, one]) => this.#newActor(id, one.first, one.values)),
-      values,
-      links: rows.flatMap((row) => linksOf(row, this.#originOf(row))),
-      sites: rows.flatMap((row) => siteOf(row, this.#originOf(row))),
-      touched: [...touched],
-      listedAgain: rows.flatMap(({ outcome, actor }) =>
-        outcome === 'created' && actor !== null && !fresh.has(actor) ? [actor] : [],
-      ),
-    };
   }
-
-  #newActor(id: string, first: PlannedRow, values: readonly FieldValue[]): PlacedRows['created'][number] {
-    const columns = shownColumns(values, noChoices);
-    assert(columns !== null, 'an actor is created with its name and its kind');
-    const { slugs, names } = this.#naming;
-    const slug = newSlug(names.get(first.actor ?? '') ?? columns.name, slugs);
-    return { id, slug, columns, visibility: isTeamOnly(first) ? 'team' : 'public' };
-  }
+  return {
+    rows,
+    created: [...fresh].map(([id, { first, values: own }]) => {
+      const columns = shownColumns(own, noChoices);
+      assert(columns !== null, 'an actor is created with its name and its kind');
+      const slug = newSlug(names.get(first.actor ?? '') ?? columns.name, slugs);
+      return { id, slug, columns, visibility: isTeamOnly(first) ? 'team' : 'public' };
+    }),
+    values,
+    links: rows.flatMap((row) => linksOf(row, originOf(row))),
+    sites: rows.flatMap((row) => siteOf(row, originOf(row))),
+    touched: [...touched],
+    listedAgain: rows.flatMap(({ outcome, actor }) =>
+      outcome === 'created' && actor !== null && !fresh.has(actor) ? [actor] : [],
+    ),
+  };
 }
 
 const noChoices: Choices = new Map();

@@ -1,5 +1,6 @@
 import { runAction } from '#journal/action.ts';
 import { journalPosition } from '#journal/public.ts';
+import { orderedIds } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
@@ -30,6 +31,7 @@ import { withGain } from './headline/rules.ts';
 import { withWhoCounts } from './kinds/questions.rules.ts';
 import { withLinkTargets } from './links/columns.rules.ts';
 import { chosenLocalRows } from './perimeter/questions.rules.ts';
+import { actorIds } from './place-plan.rules.ts';
 import { type ChosenColumns, type ImportPlan, planOfImport } from './plan.queries.ts';
 import { withListingHosts } from './proposals/listing-links.rules.ts';
 import { withUsualLanguage } from './proposals/summary-columns.rules.ts';
@@ -118,6 +120,7 @@ export async function judgeImport(
   const kept = choices.columns.some(({ keep }) => keep) ? await all.where(rowFilter(choices.columns)) : all;
   const { plan, chosen } = await planWithChoices(ctx, draft, { target, choices, rows: kept, all }, advance);
   const gain = await listGain(ctx, civilDay(ctx.now()), plan, chosen.columns);
+  const idOf = actorIds(orderedIds(ctx.now()));
   const event = { event: 'import.judged', subject: `register/import/${id}`, data: { ...plan.counts } };
   const done = await runAction<null, 'NO_LONGER_A_DRAFT'>(ctx, {
     allowed: those(importPermissions, 'import.keep'),
@@ -127,7 +130,7 @@ export async function judgeImport(
     work: async (tx) => {
       const held = await holdImport(tx, acting.organisationId, id);
       if (held === null || !mayImport(held.state, 'judge')) return refuse('NO_LONGER_A_DRAFT');
-      await storeRows(tx, id, gain.rows, advance);
+      await storeRows(tx, { importId: id, idOf }, gain.rows, advance);
       const { sheet, headerLine } = choices;
       await storeJudged(tx, id, {
         ...chosen,
@@ -140,7 +143,7 @@ export async function judgeImport(
       return ok(null);
     },
   });
-  if (done.ok) keepPlan(ctx, { importId: id, mandateId: acting.id, since, plan });
+  if (done.ok) keepPlan(ctx, { importId: id, mandateId: acting.id, since, plan, idOf });
   return done;
 }
 

@@ -1,6 +1,7 @@
 // The plan of the last long preview is kept, with its rows in a temporary file, so that confirming it does not compute it again.
 import { countEntriesAfter } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { ActorIds } from '../place-plan.rules.ts';
 import type { ImportPlan } from '../plan.queries.ts';
 
 /** A shorter list is planned again in less time than a page takes. */
@@ -20,6 +21,8 @@ export interface KeptPlan {
   /** The journal's last row before anything was read for the plan. */
   readonly since: bigint;
   readonly plan: ImportPlan;
+  /** The preview's stored rows hold these ids. */
+  readonly idOf: ActorIds;
 }
 
 // One program is one `live`: tests run several in a process.
@@ -43,9 +46,9 @@ export async function takePlan(
   ctx: Pick<Ctx, 'live' | 'db'>,
   importId: string,
   mandateId: string,
-): Promise<ImportPlan | null> {
+): Promise<KeptPlan | null> {
   const one = kept.get(ctx.live);
   forgetPlan(ctx, importId);
   if (one?.importId !== importId || one.mandateId !== mandateId) return null;
-  return (await countEntriesAfter(ctx, one.since, unrelated)) === 1 ? one.plan : null;
+  return (await countEntriesAfter(ctx, one.since, unrelated)) === 1 ? one : null;
 }

@@ -10,34 +10,48 @@ import { outcomes } from '../../model/import-plan.rules.ts';
 import { leftOutCodes } from '../../model/import-row.rules.ts';
 import { effectsOf } from '../changes/effects.rules.ts';
 import { clearPreview } from '../choices.actions.ts';
+import type { ActorIds } from '../place-plan.rules.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
 import { lineRanges } from '../queries.ts';
 import { inRowBatches, preparedAhead } from './limits.rules.ts';
 
 const columns = 'import_id, line, cells, outcome, remarks, changes, links, site, source, actor_id';
 
-/** Keeps these rows of a draft, instead of those kept before. `advance` is told how many more were written. */
+/**
+ * Keeps these rows of a draft, instead of those kept before. `advance` is told how many more were written. Given the `stored`
+ * ones, it writes only those that differ.
+ */
 export async function storeRows(
   tx: Tx,
-  importId: string,
+  { importId, idOf, stored }: { importId: string; idOf: ActorIds; stored?: Iterator<PlannedRow> | undefined },
   rows: Iterable<PlannedRow>,
   advance: (count: number) => void,
 ): Promise<void> {
-  await clearPreview(tx, importId);
+  if (!stored) await clearPreview(tx, importId);
   const counts: CodeCounts = new Map();
+  const line = (row: PlannedRow): string => lineOf(importId, row, row.actor && idOf(row.actor));
   const texts = lazy(() => inRowBatches(rows, (row) => row.cells)).map((some) => {
     countCodes(counts, some);
-    return { count: some.length, text: some.map((row) => lineOf(importId, row)).join('') };
+    const changed = stored ? some.filter((row) => jsonOf(row) !== jsonOf(stored.next().value)) : some;
+    return { count: some.length, lines: changed.map((row) => row.line), text: changed.map(line).join('') };
   });
-  for await (const { count, text } of preparedAhead(texts)) {
-    await copyInto(tx, `register.import_row (${columns})`, text);
+  const ofImport = sql`import_id = ${importId}::uuid`;
+  for await (const { count, lines, text } of preparedAhead(texts)) {
+    if (stored)
+      await sql`delete from register.import_row where ${ofImport} and line = any(${lines})`.execute(tx);
+    if (text) await copyInto(tx, `register.import_row (${columns})`, text);
     advance(count);
   }
+  if (stored) await sql`delete from register.import_count where ${ofImport}`.execute(tx);
   await storeCounts(tx, importId, counts);
 }
 
-function lineOf(importId: string, row: PlannedRow): string {
-  const { line, cells, outcome, remarks, changes, links, site, source, actor } = row;
+function jsonOf({ figures: _, ...stored }: PlannedRow): string {
+  return JSON.stringify(stored);
+}
+
+function lineOf(importId: string, row: PlannedRow, actorId: string | null): string {
+  const { line, cells, outcome, remarks, changes, links, site, source } = row;
   const json = (value: object | null): string | null => value && JSON.stringify(value);
   return copyLine([
     importId,
@@ -49,7 +63,7 @@ function lineOf(importId: string, row: PlannedRow): string {
     json(links.map(({ toId: _, ...told }) => told)),
     json(site),
     json(source),
-    actor === null || actor.startsWith('line:') ? null : actor,
+    actorId,
   ]);
 }
 
@@ -74,19 +88,6 @@ async function storeCounts(tx: Tx, importId: string, counts: CodeCounts): Promis
   await sql`insert into register.import_count (import_id, subject, code, count, first_line)
     select ${importId}::uuid, one.* from jsonb_to_recordset(${JSON.stringify([...counts.values()])}::jsonb)
       as one (subject text, code text, count integer, line integer)`.execute(tx);
-}
-
-/** Gives rows the id of the actor that the import has created. They come in the order of the file. */
-export async function nameCreatedActors(
-  tx: Tx,
-  importId: string,
-  rows: readonly PlannedRow[],
-): Promise<void> {
-  if (rows.length === 0) return;
-  const actors = JSON.stringify(Object.fromEntries(rows.map(({ line, actor }) => [line, actor])));
-  await sql`update register.import_row set actor_id = (${actors}::jsonb ->> line::text)::uuid
-    where import_id = ${importId}::uuid and line between ${rows[0]?.line} and ${rows.at(-1)?.line}
-      and jsonb_exists(${actors}::jsonb, line::text)`.execute(tx);
 }
 
 /** The rows of a draft as they were read, in the order of the file. */

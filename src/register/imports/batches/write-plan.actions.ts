@@ -1,6 +1,6 @@
 // Writes a plan a batch at a time. What needs the actors of later rows, or another order, is set aside and written after them.
 
-import { newId } from '#kit/base/ids.ts';
+import { orderedIds } from '#kit/base/ids.ts';
 import { lazy, withPauses } from '#kit/base/sequence.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { CompactList } from '#kit/files/compact-list.ts';
@@ -32,16 +32,17 @@ import { EditedCells } from '../changes/raised.actions.ts';
 import { createLinkTargets } from '../links/actions.ts';
 import { ownEdits } from '../own.actions.ts';
 import { countingOfRow } from '../perimeter/side.rules.ts';
-import { type PlacedRows, PlanPlacer } from '../place-plan.rules.ts';
+import { type ActorIds, actorIds, type Naming, type PlacedRows, placeRows } from '../place-plan.rules.ts';
 import type { ImportPlan } from '../plan.queries.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
 import type { ImportNow } from '../queries.ts';
 import { supersedeInRows } from '../versions/actions.ts';
 import { profilesOfReplacedFigures } from '../versions/queries.ts';
 import { isTeamOnly } from '../visibility/rules.ts';
+import type { KeptPlan } from './kept-plan.actions.ts';
 import { batchLimits, inRowBatches, preparedAhead } from './limits.rules.ts';
 import { type RowSources, storeRowSources } from './row-sources.actions.ts';
-import { nameCreatedActors, storeRows } from './stored-rows.actions.ts';
+import { storeRows } from './stored-rows.actions.ts';
 
 export interface Writing {
   readonly held: ImportNow;
@@ -49,8 +50,8 @@ export interface Writing {
   readonly author: FieldAuthor;
   /** With the keys of the own columns that were just created. */
   readonly columns: readonly MappedColumn[];
-  /** The plan is not the one that the preview stored. */
-  readonly isTicked: boolean;
+  /** What the preview stored, if that is still known. Its plan is this one, unless rows were ticked. */
+  readonly kept: KeptPlan | null;
   tell(done: number, total: number): void;
 }
 
@@ -65,13 +66,10 @@ interface SetAside {
   readonly cells: EditedCells;
 }
 
-interface Run extends Writing {
+interface Run extends Writing, Naming {
   readonly writer: Writer;
   readonly sources: RowSources;
-  readonly placer: PlanPlacer;
   readonly later: SetAside;
-  /** The rows are stored anew, rather than given the ids of their new actors. */
-  readonly storesAgain: boolean;
 }
 
 /** The rows take about this share of the time, in percent, and what was set aside the rest. */
@@ -81,17 +79,21 @@ const rowsShare = 80;
 export async function writePlan(
   writer: Writer,
   writing: Writing,
-): Promise<{ readonly sourceId: string; idOf(actor: string): string }> {
+): Promise<{ readonly sourceId: string; readonly idOf: ActorIds }> {
   const { db: tx } = writer;
-  const { held, plan, author, columns, isTicked, tell } = writing;
+  const { held, plan, author, columns, kept, tell } = writing;
+  const newId = orderedIds(author.at);
   const sources = await storeRowSources(tx, held.source, plan.citesSources ? plan.rows : [], author.at);
-  const slugs = plan.counts.created > 0 ? await takenSlugs(tx) : new Set<string>();
   const file = new TemporaryFile('import');
   const run: Run = {
     ...writing,
     writer,
     sources,
-    placer: new PlanPlacer({ slugs, names: plan.laterNames }, sources.originOf, () => newId(author.at)),
+    slugs: plan.counts.created > 0 ? await takenSlugs(tx) : new Set(),
+    names: plan.laterNames,
+    originOf: sources.originOf,
+    newId,
+    idOf: kept?.idOf ?? actorIds(newId),
     later: {
       links: new CompactList(file),
       figures: new GroupedList(file),
@@ -99,7 +101,6 @@ export async function writePlan(
       contacts: new GroupedList(file),
       cells: new EditedCells(columns, file),
     },
-    storesAgain: isTicked || columns.some(isContactColumn),
   };
   try {
     let done = 0;
@@ -113,11 +114,12 @@ export async function writePlan(
   } finally {
     await file.close();
   }
-  return { sourceId: sources.listId, idOf: (actor) => run.placer.idOf(actor) };
+  return { sourceId: sources.listId, idOf: run.idOf };
 }
 
-function place({ plan, placer, sources, later }: Run, planned: readonly PlannedRow[]): PlacedRows {
-  const placed = placer.place(planned);
+function place(run: Run, planned: readonly PlannedRow[]): PlacedRows {
+  const { plan, sources, later } = run;
+  const placed = placeRows(planned, run);
   for (const link of placed.links) later.links.add(link);
   for (const [at, row] of placed.rows.entries()) {
     const source = sources.rankOf(row);
@@ -157,7 +159,6 @@ async function writeRows(run: Run, placed: PlacedRows): Promise<void> {
     .flatMap((row) => refusalsOfActorRow(row.cells, columns))
     .map(({ email, ...one }) => ({ ...one, ...hashedAddress(email) }));
   await storeMailRefusals(tx, refusals, { ...origin, organisationId: held.territoryId, source: 'import' });
-  if (!run.storesAgain) await nameCreatedActors(tx, held.id, placed.rowsOfCreated);
 }
 
 /** One that comes back after its import was undone does not keep that import's answer. */
@@ -181,8 +182,10 @@ function visibilitiesAgain({ rows, listedAgain }: PlacedRows): FieldEdit[] {
 }
 
 async function writeSetAside(run: Run): Promise<void> {
-  const { writer, held, plan, author, columns, placer, later, sources, storesAgain } = run;
+  const { writer, held, plan, author, columns, kept, idOf, later, sources } = run;
   const { db: tx } = writer;
+  const hasContacts = columns.some(isContactColumn);
+  const storesAgain = hasContacts || kept?.plan !== plan;
   const counts = [later.links, later.figures, later.contacts, later.cells, storesAgain ? plan.rows : []];
   const total = counts.reduce((sum, list) => sum + list.length, 0);
   let done = 0;
@@ -192,19 +195,16 @@ async function writeSetAside(run: Run): Promise<void> {
   };
   const origin = { importId: held.id, mandateId: author.acting.id, at: author.at };
   const targets = await createLinkTargets(tx, held, later.links, sources.listId, author);
-  const links = later.links.map((link) => ({
-    ...link,
-    toId: targets.get(link.toId) ?? placer.idOf(link.toId),
-  }));
+  const links = later.links.map((link) => ({ ...link, toId: targets.get(link.toId) ?? idOf(link.toId) }));
   for await (const some of withPauses(links.batches(batchLimits.rows))) {
     await storeLinks(tx, some, origin);
     advance(some.length);
   }
   await writeFigures(run, advance);
-  const hasContacts = columns.some(isContactColumn);
   if (storesAgain) {
-    const rows = plan.rows.map((row) => placer.withId(hasContacts ? withoutContact(row, columns) : row));
-    await storeRows(tx, held.id, rows, advance);
+    const rows = hasContacts ? plan.rows.map((row) => withoutContact(row, columns)) : plan.rows;
+    const stored = kept?.plan.rows[Symbol.iterator]();
+    await storeRows(tx, { importId: held.id, idOf, stored }, rows, advance);
   }
   if (hasContacts)
     await writeContacts(writer, held.id, later.contacts.wholeGroups(batchLimits.rows), advance);

@@ -17,7 +17,7 @@ export async function amountTotals(
     select label, sum(cents)::text as cents from (
       select distinct on (1, 2)
         coalesce(remark -> 'edit' -> 'shown' -> ${lang}::text ->> 0, regexp_replace(remark ->> 'text', ' : [^:]*$', '')) as label,
-        coalesce(actor_id::text, line::text),
+        coalesce((select a.id::text from register.actor as a where a.id = actor_id), line::text),
         coalesce(remark #>> '{stored,cents}', remark #>> '{edit,value}', '0')::numeric
           - coalesce(remark #>> '{replaced,cents}', remark #>> '{edit,before}', '0')::numeric as cents
       from register.import_row, jsonb_array_elements(remarks) as remark

@@ -136,8 +136,7 @@ export async function createCompanies(
     plan,
     author,
     columns: await createOwn(tx, ctx, companies.columns, plan.rows, author),
-    // No preview has stored these rows.
-    isTicked: true,
+    kept: null,
     tell: (done, total) => reportProgress(ctx, 'writing', done, total),
   });
   await analyzeActors(tx);
