@@ -24,8 +24,10 @@ export function releaseFreedMemory() {
     return;
   const hasRoom = env.DATABASE_URL && hostMemory() >= smallMemoryBytes;
   if (hasRoom || env.MALLOC_TRIM_THRESHOLD_) return;
+  // V8 compiles in blocks of 32 kB. From the common pool, the 50 MB of a start without a compile cache would not be given back.
+  const isCrowded = !env.DATABASE_URL && hostMemory() < smallMemoryBytes;
   process.execve?.(process.execPath, [process.execPath, ...process.execArgv, ...argv.slice(1)], {
-    MALLOC_MMAP_THRESHOLD_: String(2 ** 20),
+    MALLOC_MMAP_THRESHOLD_: String(isCrowded ? 2 ** 15 : 2 ** 20),
     ...env,
     MALLOC_TRIM_THRESHOLD_: String(2 ** 21),
   });

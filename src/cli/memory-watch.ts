@@ -2,9 +2,9 @@
 
 import { totalmem } from 'node:os';
 import { constants, type NodeGCPerformanceDetail, PerformanceObserver } from 'node:perf_hooks';
-import { setImmediate } from 'node:timers/promises';
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
+import { collectGarbage } from '#kit/base/idle-collection.ts';
 import { beforeEachProcess, endProcessIdleFor, runOneProcessAtATime } from '#kit/base/job-process.ts';
 import { dropUnusedValues, type RoomMaker, setRoomMaker, setSmallHost } from '#kit/base/memory-room.ts';
 
@@ -53,7 +53,8 @@ export function idleLimit(heap: number, buffers: number, limit: number): number 
 
 /** The embedded database is outside the heap: the process may fill its container while the heap has room. */
 function residentIdleLimit(resident: number, memory: number): number | null {
-  return resident >= 0.85 * memory ? 5_000 : null;
+  if (resident >= 0.85 * memory) return 1_000;
+  return resident >= 0.8 * memory ? 5_000 : null;
 }
 
 /** From this share of the container, an idle child process takes the room that the server is about to need. */
@@ -62,16 +63,6 @@ const crowdedShare = 0.75;
 const betweenJobsMs = 2_000;
 /** The embedded database also grows while a child process works. */
 const embeddedSpareMegabytes = 20;
-
-/** Gives free pages back to the system, which V8 otherwise does only when idle. It stops the thread for up to a few seconds. */
-async function collectGarbage(): Promise<void> {
-  const session = new (await import('node:inspector/promises')).Session();
-  session.connect();
-  await session.post('HeapProfiler.collectGarbage');
-  // Not from within the inspector's own answer.
-  await setImmediate();
-  session.disconnect();
-}
 
 /** Until the process is within `bytes`: collects garbage, then drops the values unused for a minute, then all. */
 export async function shrinkTo(bytes: number, collect: () => Promise<void> = collectGarbage): Promise<void> {

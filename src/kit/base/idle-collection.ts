@@ -1,6 +1,7 @@
 // V8 collects garbage only when the program allocates, so a quiet server keeps what its last heavy request left, such as the
 // 200 MB of a first map.
 import { performance } from 'node:perf_hooks';
+import { setImmediate } from 'node:timers/promises';
 import { getHeapStatistics } from 'node:v8';
 
 const checkMs = 3_000;
@@ -14,7 +15,6 @@ const heapBytesMax = 500e6;
  * the next burst of requests runs a fifth slower, and a sitting is quiet between two votes.
  */
 export function collectWhenIdle(): void {
-  if (!process.features.inspector) return;
   let collectedAt = 0;
   let [idleMs, waitMs] = [0, checkMs];
   let previous = performance.eventLoopUtilization();
@@ -23,18 +23,20 @@ export function collectWhenIdle(): void {
     const bytes = getHeapStatistics().total_physical_size;
     if (idleMs >= waitMs && bytes > collectedAt + growthBytes && bytes < heapBytesMax) {
       waitMs = Math.min(2 * waitMs, longestWaitMs);
-      await collect();
+      await collectGarbage();
       collectedAt = getHeapStatistics().total_physical_size;
     }
     previous = performance.eventLoopUtilization();
   }, checkMs).unref();
 }
 
-/** On Node 20, `gc()` does not shrink the heap. The session stays inside the process and opens no port. */
-async function collect(): Promise<void> {
-  const { Session } = await import('node:inspector/promises');
-  const session = new Session();
+/** Gives free pages back to the system, which `gc()` does not. It stops the thread for up to a few seconds, and opens no port. */
+export async function collectGarbage(): Promise<void> {
+  if (!process.features.inspector) return;
+  const session = new (await import('node:inspector/promises')).Session();
   session.connect();
   await session.post('HeapProfiler.collectGarbage');
+  // Not from within the inspector's own answer.
+  await setImmediate();
   session.disconnect();
 }
