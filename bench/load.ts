@@ -32,3 +32,16 @@ export function ratioLine(ratios: readonly number[]): string {
   const f = (value: number) => value.toFixed(2);
   return `${f(median(ratios))} (${f(Math.min(...ratios))}–${f(Math.max(...ratios))}, ${ratios.length} pairs)`;
 }
+
+/** Each side's results. The side that goes first changes at each round. */
+export async function inTurns<Side, Result>(
+  sides: readonly Side[],
+  rounds: number,
+  measure: (side: Side) => Promise<Result>,
+): Promise<Result[][]> {
+  const all = sides.map((side) => ({ side, results: [] as Result[] }));
+  for (let round = 0; round < rounds; round += 1)
+    for (const { side, results } of round % 2 === 0 ? all.toReversed() : all)
+      results.push(await measure(side));
+  return all.map(({ results }) => results);
+}
