@@ -12,7 +12,7 @@ export async function checkProofs(journey: Journey, run: (args: string[]) => Pro
   await visitor.open('/');
   await visitor.follow('La candidature', candidatureTitle);
   const candidature = visitor.path;
-  await visitor.follow(/des sources aux paiements/i);
+  await visitor.follow(/la candidature en un schéma/i);
   visitor.sees('2 entreprises', /adopté/i, 'Label accordé');
 
   await visitor.open(candidature);

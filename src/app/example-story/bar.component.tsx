@@ -96,10 +96,10 @@ function Bar({ visit, progress }: Props): VNode {
     <aside class="story-bar" aria-label={w.bar} data-after-form={isAfterForm || undefined}>
       <p data-story-done={shown?.key} data-announced={shown ? '' : undefined}>
         <a href={visit.href(storyPath)}>{w.step(step)}</a>{' '}
-        {words ? (isAtResult ? words.outcome(result?.numbers ?? [])[lang] : w.saved) : elsewhere}{' '}
-        {isAtResult && shown?.key === 'dossier' && (
-          <a href={visit.href(`${applicationPath}/dossier.pdf`)} data-turbo="false">
-            {w.pdf}
+        {words ? (isAtResult ? words.outcome(result?.numbers ?? []) : words.saved)?.[lang] : elsewhere}{' '}
+        {isAtResult && words?.link && (
+          <a href={visit.href(words.link.path)} data-turbo="false">
+            {words.link[lang]}
           </a>
         )}
       </p>

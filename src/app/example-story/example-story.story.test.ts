@@ -222,6 +222,8 @@ story('the story starts in the table, and one button leads from each result to t
   const label = assertShows(await press(who, filed), 'decision', applicationPath);
   assert.ok(label.root.querySelector('[data-labelled]') && !supporters.root.querySelector('[data-labelled]'));
   const fund = assertShows(await press(who, label), 'payment', fundPath);
+  const award = fund.root.querySelector('.story-bar a[href^="/financements/"]')?.getAttribute('href');
+  assert.match((await who.get(award ?? assert.fail())).withStatus(200).text, /12\s000/);
   const box = 'actor-nivosphere-fictive';
   const added = await submit(who, await press(who, fund), box, { [box]: 'yes' });
   assert.ok(

@@ -1,7 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
-import { type ActionKey, stepCount, suggestedLeader } from './rules.ts';
+import { type ActionKey, applicationPath, grantId, stepCount, suggestedLeader } from './rules.ts';
 
 export const storyWords = {
   title: { fr: 'Une candidature en dix minutes', en: 'One application in ten minutes' },
@@ -21,8 +21,6 @@ export const storyWords = {
     fr: 'Voici le tableau de votre équipe : les entreprises du territoire, à trier, filtrer et corriger sur place.',
     en: 'This is your team’s table: the territory’s companies, to sort, filter and correct in place.',
   },
-  saved: { fr: 'C’est enregistré.', en: 'That is saved.' },
-  pdf: { fr: 'Ouvrir le PDF mis en page', en: 'Open the typeset PDF' },
   startAgain: { fr: 'Recommencer', en: 'Start again' },
   tooEarly: {
     fr: (name: string) => `Cette étape vient plus tard. Commencez par « ${name} ».`,
@@ -73,22 +71,22 @@ export const steps: readonly { readonly title: Said; readonly summary: Said }[] 
   {
     title: { fr: 'Les soutiens et le vote', en: 'The supporters and the vote' },
     summary: {
-      fr: 'Une entreprise signe sa lettre de soutien, puis le conseil de la métropole vote.',
-      en: 'A company signs its letter of support, then the metropolitan council votes.',
+      fr: 'D’un clic, recevez une lettre de soutien déjà signée. D’un autre, voyez le vote du conseil de la métropole.',
+      en: 'One click brings a letter of support, already signed. Another shows the metropolitan council’s vote.',
     },
   },
   {
     title: { fr: 'Le label', en: 'The label' },
     summary: {
-      fr: 'Déposez le dossier : un expert le note, et le ministère décide.',
-      en: 'Submit the application: an expert scores it, and the ministry decides.',
+      fr: 'Déposez le dossier. Un clic passe l’examen et la décision du ministère, et vous montre le label.',
+      en: 'Submit the application. One click takes you past the examination and the ministry’s decision, to the label.',
     },
   },
   {
     title: { fr: 'Le fonds', en: 'The fund' },
     summary: {
-      fr: 'Un fonds accorde une subvention pour un salon à Tokyo, et la verse.',
-      en: 'A fund awards a grant for a trade show in Tokyo, and pays it.',
+      fr: 'Votre équipe a demandé une subvention pour un salon à Tokyo : recevez-la d’un clic.',
+      en: 'Your team has applied for a grant for a trade show in Tokyo: get it in one click.',
     },
   },
   {
@@ -99,8 +97,11 @@ export const steps: readonly { readonly title: Said; readonly summary: Said }[] 
 
 interface ActionWords {
   readonly button: Said;
-  /** Only the team's own forms have one. */
+  /** Only the team's own forms have these two: what to do there, then what it achieved. */
   readonly instruction?: Said;
+  readonly saved?: Said;
+  /** Follows the outcome. */
+  readonly link?: Said & { readonly path: string };
   /** The button that opens the result. */
   readonly see: Said;
   /** What the result's page shows. */
@@ -114,6 +115,7 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
       fr: 'Totem a classé les entreprises par croissance : vérifiez les cinq noms, puis publiez.',
       en: 'Totem has ranked the companies by growth: check the five names, then publish.',
     },
+    saved: { fr: 'Le palmarès est publié : voyez-le sur le site.', en: 'Published: now see it on the site.' },
     see: { fr: 'Voir les champions sur le site', en: 'See the champions on the site' },
     outcome: ([count]) => ({
       fr: `Voici vos ${count} champions sur votre site public ; ils entrent aussi dans le dossier.`,
@@ -123,8 +125,17 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
   dossier: {
     button: { fr: 'Finir le dossier', en: 'Finish the application' },
     instruction: {
-      fr: `Il ne manque que cette réponse : écrivez un nom, par exemple « ${suggestedLeader} », puis enregistrez.`,
-      en: `Only this answer is missing: write a name, such as “${suggestedLeader}”, then save.`,
+      fr: `Il reste à dire qui dirige votre équipe : écrivez un nom, par exemple « ${suggestedLeader} », cochez « Cette réponse est prête », puis enregistrez.`,
+      en: `It remains to say who runs your team: write a name, such as “${suggestedLeader}”, tick “This answer is ready”, then save.`,
+    },
+    saved: {
+      fr: 'C’était la dernière réponse à écrire, les autres sont faites : lisez le dossier mis en page.',
+      en: 'That was the last answer to write, and the others are done: read the typeset application.',
+    },
+    link: {
+      fr: 'Ouvrir le PDF mis en page',
+      en: 'Open the typeset PDF',
+      path: `${applicationPath}/dossier.pdf`,
     },
     see: { fr: 'Lire le dossier', en: 'Read the application' },
     outcome: () => ({
@@ -157,6 +168,7 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
       fr: 'Le vote a rejoint le dossier : cochez l’attestation, puis déposez.',
       en: 'The vote has joined the application: tick the declaration, then submit.',
     },
+    saved: { fr: 'Le dossier est déposé : relisez-le.', en: 'The application is submitted: read it over.' },
     see: { fr: 'Voir le dossier déposé', en: 'See what was submitted' },
     outcome: () => ({
       fr: 'Voici le dossier déposé : cette version ne changera plus.',
@@ -181,18 +193,20 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
   },
   payment: {
     button: { fr: 'Recevoir la subvention', en: 'Get the grant' },
+    link: { fr: 'Voir votre subvention', en: 'See your grant', path: `/financements/dossiers/${grantId}` },
     see: { fr: 'Voir le fonds', en: 'See the fund' },
     outcome: ([cents = 0]) => ({
-      fr: `Voici la page publique du fonds, qui vient de vous verser ${formatAmount(BigInt(cents), 'fr')} pour un salon à Tokyo.`,
-      en: `This is the public page of the fund, which has just paid you ${formatAmount(BigInt(cents), 'en')} for a show in Tokyo.`,
+      fr: `Votre équipe avait demandé une subvention à ce fonds, pour un salon à Tokyo : il en a versé ${formatAmount(BigInt(cents), 'fr')}.`,
+      en: `Your team had applied to this fund for a grant, for a show in Tokyo: it has paid ${formatAmount(BigInt(cents), 'en')} of it.`,
     }),
   },
   abroad: {
     button: { fr: 'Emmener les champions à Tokyo', en: 'Take the champions to Tokyo' },
     instruction: {
-      fr: 'Ces champions ne sont pas encore dans la délégation : cochez-les, puis ajoutez-les.',
-      en: 'These champions are not in the delegation yet: tick them, then add them.',
+      fr: 'Cochez tout champion qui manque encore à la délégation, puis ajoutez-le.',
+      en: 'Tick any champion that is not in the delegation yet, then add it.',
     },
+    saved: { fr: 'La délégation est au complet : voyez sa page.', en: 'All are going: see the delegation.' },
     see: { fr: 'Voir la délégation', en: 'See the delegation' },
     outcome: ([count]) => ({
       fr: `Voici votre délégation à Tokyo, avec ses ${count} entreprises : le parcours est terminé.`,

@@ -30,6 +30,9 @@ onPeople('a published cohort keeps its count and totals, and says who entered an
     (await visitor.get('/champions')).root.querySelector('.showcase-totals')?.text ?? '';
   const before = await totals();
   assert.match(before, /Entreprises 4 .*76\sM€/);
+  const hasFilters = async (path: string): Promise<boolean> =>
+    (await visitor.get(path)).root.querySelector('.showcase-filters') !== null;
+  assert.deepEqual([await hasFilters('/champions'), await hasFilters('/champions?q=beta')], [false, true]);
 
   await lead.post('/acteurs/beta/archiver', { reason: 'Partie à Nantes' });
   await visitor.submit(

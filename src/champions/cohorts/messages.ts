@@ -47,8 +47,8 @@ export const cohortWords = {
     en: 'The rules become public, along with the number and names of the selected companies. None of these can be changed afterwards. The companies’ non-confidential figures appear on the site. For each one, the public sees its category or, if the team picked it, the reason that you entered. Detailed evaluations, and the reasons for companies that are set aside, not selected or pending, are not public: each company can read its own through its personal link.',
   },
   undecidedLeftOut: {
-    fr: 'Entreprises en suspens, qui ne seront pas retenues : ',
-    en: 'Pending companies, which will not be selected: ',
+    fr: 'Entreprises en suspens (il manque une donnée pour les classer ou les départager), qui ne seront pas retenues : ',
+    en: 'Pending companies (data is missing to rank them or to break a tie), which will not be selected: ',
   },
   members: { fr: 'Entreprises retenues', en: 'Selected companies' },
   winners: { fr: 'Lauréats', en: 'Winners' },

@@ -81,8 +81,11 @@ function rulesText({ track, isRankSecret }: TrackResult, lang: Lang): string {
     const text = criterionText(one, lang);
     return one.alternative ? `${text} (${w.alternative.toLowerCase()} ${one.alternative})` : text;
   });
-  const ranking = track.ranking && resultWords.rankedBy[lang] + w.colon + factText(track.ranking.by, lang);
-  return [ranking, ...conditions, isRankSecret && w.secretRank].filter(Boolean).join(' · ');
+  const fact = track.ranking && factText(track.ranking.by, lang);
+  const own = conditions.find((text) => fact && text.startsWith(fact + w.colon));
+  const ranking = fact && resultWords.rankedBy[lang] + w.colon + (own?.replace(w.colon, ', ') ?? fact);
+  const others = conditions.filter((text) => text !== own);
+  return [ranking, ...others, isRankSecret && w.secretRank].filter(Boolean).join(' · ');
 }
 
 /** Null where a track without a limit on places has nobody to show under it. */

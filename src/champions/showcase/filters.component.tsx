@@ -67,8 +67,12 @@ function facetsOf(champions: readonly Champion[], lang: Lang): Facet[] {
   ];
 }
 
+const shortListMax = 5;
+
 /** Sent by GET, so that a filtered list has an address. It offers only the values that the cohort has. */
-export function FilterForm({ visit, cohort, champions, filters }: FormProps): VNode {
+export function FilterForm({ visit, cohort, champions, filters }: FormProps): VNode | null {
+  const isInUse = isFiltered(filters) || filters.sort !== 'name';
+  if (champions.length <= shortListMax && !isInUse) return null;
   const { lang } = visit;
   const w = inLang(showcaseWords, lang);
   const labels = { ...w, need: needFilterLabels.need[lang], partnerCountry: needFilterLabels.country[lang] };
@@ -79,7 +83,7 @@ export function FilterForm({ visit, cohort, champions, filters }: FormProps): VN
     growth: w.growth,
   };
   return (
-    <details class="showcase-search" open={isFiltered(filters) || filters.sort !== 'name'}>
+    <details class="showcase-search" open={isInUse}>
       <summary>{w.filters}</summary>
       <form
         class="showcase-filters"

@@ -25,10 +25,8 @@ export const showcaseWords = {
     fr: (count: number) => `sur ${counted(count, 'fr', 'examinée')}`,
     en: (count: number) => `of ${counted(count, 'en', 'considered', 'considered')}`,
   },
-  undecided: {
-    fr: (count: number) => `, dont ${counted(count, 'fr', 'en suspens', 'en suspens')}`,
-    en: (count: number) => `, ${counted(count, 'en', 'pending', 'pending')}`,
-  },
+  missingAmount: { fr: ', mais au moins un montant manque', en: ', but at least one amount is missing' },
+  bracket: { fr: ', dont au moins une tranche', en: ', with at least one range' },
   knownFor: {
     fr: (count: number, all: number) => `chiffre connu pour ${count}\u00a0sur\u00a0${all}`,
     en: (count: number, all: number) => `data for ${count}\u00a0of\u00a0${all}`,

@@ -134,9 +134,7 @@ export async function showShowcase(
               <a href={visit.href(`${addressWith('/champions', asked)}#entreprises`)}>{w.clear}</a>
             )}
           </div>
-          {champions.length > 1 && (
-            <FilterForm visit={visit} cohort={asked} champions={champions} filters={filters} />
-          )}
+          <FilterForm visit={visit} cohort={asked} champions={champions} filters={filters} />
           {cards}
         </section>
         <ChangesSection visit={visit} changes={changes} />

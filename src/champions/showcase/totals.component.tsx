@@ -22,7 +22,7 @@ type Props = { lang: Lang; cohort: Cohort; showcase: Showcase };
 
 export function CohortTotals({ lang, cohort, showcase: { totals } }: Props): VNode {
   const w = inLang(showcaseWords, lang);
-  const examined = w.examined(cohort.examined) + (cohort.undecided > 0 ? w.undecided(cohort.undecided) : '');
+  const examined = w.examined(cohort.examined);
   return (
     <ul class="showcase-totals" aria-label={w.totals}>
       <li>
@@ -50,6 +50,7 @@ export function CohortTotals({ lang, cohort, showcase: { totals } }: Props): VNo
             )}{' '}
             <a href="#sources">
               {w.knownFor(companies, cohort.selected)}
+              {isMinimum && (type === 'headcount' ? w.bracket : w.missingAmount)}
               {type === 'headcount' && `, ${w.allSites}`}
             </a>
           </li>

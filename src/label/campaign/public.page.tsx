@@ -38,19 +38,20 @@ export async function announcedPage(
     { path: announcementPath(slug), label: campaignWords.edit[lang] },
   ];
   const isOurs = mayWithAny(viewer, supportPermissions, 'letter.manage', organisationId);
-  const actions = procedure?.actions ?? (isOurs ? ownActions : []);
+  const actions = shownActions(visit, procedure?.actions ?? (isOurs ? ownActions : []));
   return page(visit, {
     title: content.title[lang],
     description: textIn(content.pitch, lang),
     body: (
       <>
-        <Actions visit={visit} shown={shownActions(visit, actions)} folded={[]} />
+        {isOurs && <Actions visit={visit} shown={actions} folded={[]} />}
         {standing === 'rehearsal' && <Notice kind="warning" text={labelWords.rehearsal[lang]} />}
         <AnnouncementPage
           visit={visit}
           shown={await readShownPage(visit.ctx, announced)}
           isLabelled={procedure?.isLabelled}
         />
+        {!isOurs && <Actions visit={visit} shown={actions} folded={[]} />}
         {procedure?.body}
       </>
     ),

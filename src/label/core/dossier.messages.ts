@@ -223,7 +223,7 @@ export const dossierNavWords = {
   check: { fr: 'Vérification', en: 'Check' },
   file: { fr: 'Dépôt', en: 'Submission' },
   decision: { fr: 'Décision', en: 'Decision' },
-  thread: { fr: 'Des sources aux paiements', en: 'From sources to payments' },
+  thread: { fr: 'La candidature en un schéma', en: 'The application in one diagram' },
   exchanges: { fr: 'Échanges', en: 'Messages' },
   governance: { fr: 'Gouvernance', en: 'Governance' },
   team: { fr: 'Équipe', en: 'Team' },

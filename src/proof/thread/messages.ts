@@ -33,7 +33,7 @@ export const stepWords: Readonly<Record<StepName, { readonly name: Said; readonl
 };
 
 export const threadWords = {
-  title: { fr: 'Des sources aux paiements', en: 'From sources to payments' },
+  title: { fr: 'La candidature en un schéma', en: 'The application in one diagram' },
   lead: {
     fr: 'Les sources de cette candidature, son vote, la décision, les engagements et les paiements. Sélectionnez une case pour voir le détail.',
     en: 'This application’s sources, vote, decision, commitments and payments. Select a box to see the details.',

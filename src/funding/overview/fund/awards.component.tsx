@@ -133,7 +133,7 @@ export function ResultsCard({ lang, title, awards, sourcesHref }: ResultsProps):
   const { beneficiaries, results, privateMoney } = sumAwards(awards);
   if (beneficiaries === 0) return null;
   const row = (figure: string, text: string, { known, of } = { known: 1, of: 1 }): CardRow => ({
-    picture: <strong class="result-figure">{figure} </strong>,
+    picture: <strong class="fund-result">{figure} </strong>,
     text,
     detail: known < of && w.knownFor(known, of),
   });

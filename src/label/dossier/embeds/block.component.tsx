@@ -46,15 +46,18 @@ function Figures({ visit, block }: Props): VNode {
 }
 
 function Bars({ visit, block }: Props): VNode {
-  const { items } = block[visit.lang];
+  // A count that is not on the bars' scale, such as that of all earlier years, goes under them.
+  const isApart = ({ value, text }: AnswerBlock['fr']['items'][number]): boolean =>
+    value === null && /^\d/.test(text);
+  const items = block[visit.lang].items.toSorted((a, b) => Number(isApart(a)) - Number(isApart(b)));
   const lengths = barLengths(items);
   return (
     <ul class="answer-bars">
-      {items.map(({ label, text, note }, rank) => (
-        <li key={label}>
-          <span>{label}</span>{' '}
+      {items.map((item, rank) => (
+        <li key={item.label} data-apart={isApart(item) || undefined}>
+          <span>{isApart(item) ? embedWords.notDrawn[visit.lang](item.label) : item.label}</span>{' '}
           <span>
-            <strong>{text}</strong> {note && <span class="answer-note">({note})</span>}
+            <strong>{item.text}</strong> {item.note && <span class="answer-note">({item.note})</span>}
           </span>
           {lengths[rank] !== null && (
             <svg aria-hidden="true" width="100%" height="8">

@@ -105,6 +105,9 @@ story(
     const inside = actors.filter((one) => one.commune_code === null || communes.has(one.commune_code));
     assert.equal(total, inside.filter((one) => one.active_from !== null).length);
     assert.equal(undated, inside.length - total);
+    const drawn = root.querySelectorAll('.answer-bars li:not([data-apart])');
+    assert.ok(drawn.every((line) => line.querySelector('rect')));
+    assert.equal(root.querySelector('.answer-bars [data-apart] ~ li rect'), null);
     for (const line of root.querySelectorAll('.answer-bars li')) {
       const width = line.querySelector('rect')?.getAttribute('width');
       assert.equal(width === '0.0%', line.querySelector('strong')?.text === '0', line.text);
