@@ -25,8 +25,8 @@ const countColumns = [
 const peoplePath = '/territoire/personnes';
 const writePath = `${mailPath(peoplePath)}?selection=tout`;
 
-function isTeam({ viewer }: Visit): boolean {
-  return viewer.mandates.some((one) => scopeKindOfMandate(one) === 'territory');
+function canWrite({ site, viewer }: Visit): boolean {
+  return site.mail !== 'none' && viewer.mandates.some((one) => scopeKindOfMandate(one) === 'territory');
 }
 
 export async function mailingList(visit: Visit): Promise<List<CountedMailing>> {
@@ -95,15 +95,15 @@ export async function mailingList(visit: Visit): Promise<List<CountedMailing>> {
     empty: {
       title: w.empty,
       text: w.emptyHint,
-      action: isTeam(visit) && { path: writePath, label: w.write },
+      action: canWrite(visit) && { path: writePath, label: w.write },
     },
   };
 }
 
 export const showMailings: Screen = async (visit) => {
-  const { lang, site } = visit;
+  const { lang } = visit;
   const w = inLang(historyWords, lang);
-  const writes = site.mail !== 'none' && isTeam(visit);
+  const writes = canWrite(visit);
   return page(visit, {
     title: w.title,
     heading: { lead: w.lead },
