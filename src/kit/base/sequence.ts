@@ -1,4 +1,5 @@
 // Lists that may be too long for memory, and are read again each time they are iterated.
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { setImmediate } from 'node:timers/promises';
 import { within } from './within.ts';
 
@@ -131,6 +132,11 @@ const busyMsMax = 20;
 /** The request may itself be waiting for the work that pauses. */
 const goFirstMsMax = 2_000;
 const goingFirst = new Set<Promise<unknown>>();
+/** Long work then runs for as long as it has waited, or requests that keep coming would stop it. */
+let nextWaitAt = 0;
+
+/** Set by `transact` for the work that it runs. */
+export const transactionScope = new AsyncLocalStorage<{ open: boolean }>();
 
 /** For a request of many short statements, each of which would otherwise wait for a turn of every long computation. */
 export function goFirst<Value>(answer: Promise<Value>): Promise<Value> {
@@ -140,10 +146,13 @@ export function goFirst<Value>(answer: Promise<Value>): Promise<Value> {
   return answer;
 }
 
-/** Lets other requests be served, and waits for those given to `goFirst`. */
+/** Lets other requests be served, and waits for those given to `goFirst`. A transaction does not: they may need what it holds. */
 export async function pause(): Promise<void> {
   await setImmediate();
+  const since = performance.now();
+  if (goingFirst.size === 0 || since < nextWaitAt || transactionScope.getStore()?.open) return;
   await Promise.all(goingFirst);
+  nextWaitAt = Math.max(nextWaitAt, 2 * performance.now() - since);
 }
 
 /** For a long loop: other requests are served between two items. */

@@ -1,4 +1,3 @@
-import { AsyncLocalStorage } from 'node:async_hooks';
 import {
   type CompiledQuery,
   type DatabaseConnection,
@@ -14,6 +13,7 @@ import {
 } from 'kysely';
 import { requireRoom } from '../base/memory-room.ts';
 import { assert } from '../base/result.ts';
+import { transactionScope } from '../base/sequence.ts';
 import { type Connection, type ConnectionSource, CopiedRows } from './connection.ts';
 import { SharedConnection, type SharedSource, sharedSource } from './shared-connection.ts';
 
@@ -44,11 +44,9 @@ export function databaseAnswers(database: Database): Promise<boolean> {
   );
 }
 
-const inTransaction = new AsyncLocalStorage<{ open: boolean }>();
-
 /** Says, rather than waiting for ever, that an act was begun inside another act's transaction. */
 export function assertOutsideTransaction(): void {
-  assert(!inTransaction.getStore()?.open, 'a transaction was opened inside another one');
+  assert(!transactionScope.getStore()?.open, 'a transaction was opened inside another one');
 }
 
 /** Runs `work` in one transaction. Called by the journal and by migrations; house test `one-throat` refuses it elsewhere. */
@@ -56,7 +54,7 @@ export function transact<T>(database: Database, work: (tx: Tx) => Promise<T>): P
   assertOutsideTransaction();
   return database.transaction().execute((tx) => {
     const scope = { open: true };
-    return inTransaction.run(scope, () =>
+    return transactionScope.run(scope, () =>
       work(tx).finally(() => {
         scope.open = false;
       }),
@@ -190,7 +188,7 @@ class SourceDriver implements Driver {
   async init(): Promise<void> {}
   async acquireConnection(): Promise<Borrowed> {
     // On the embedded database's single connection this would wait for ever; say it instead, on both homes.
-    assert(!inTransaction.getStore()?.open, 'the outer handle was used inside a transaction: use `tx`');
+    assert(!transactionScope.getStore()?.open, 'the outer handle was used inside a transaction: use `tx`');
     return new Borrowed(await this.#source.acquire());
   }
   async beginTransaction(connection: Borrowed): Promise<void> {
