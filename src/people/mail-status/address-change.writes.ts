@@ -1,8 +1,10 @@
 import { type RawBuilder, sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
 import type { AddressMove } from '#kit/context/declaration-shape.ts';
+import { listedPeople } from '#kit/context/declared-addresses.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
+import { isAnotherPerson } from '#kit/imports/person-names.ts';
 import type { Revocation } from '../links/writes.ts';
 import { dropMessages } from '../waiting-mail/writes.ts';
 import { hashedAddress } from './rules.ts';
@@ -47,22 +49,37 @@ export async function changeAddresses(
   );
   const moves = changes.filter((one) => one.follows === 'everything');
   for (const { followAddresses } of data) await followAddresses?.(tx, moves, at);
-  await moveWaitingMailings(tx, moves);
+  await moveWaitingMailings(tx, moves, { data });
+}
+
+interface WaitingMessage {
+  readonly id: string;
+  readonly to: string;
+  readonly organisationId: string;
+  readonly names: readonly string[];
+  /** The names that the sender's lists still have under the former address. */
+  readonly stillListed: readonly string[];
 }
 
 /** A message is dropped if the new address has its own from that mailing, or refuses mailings. Somebody who shares the former one keeps it. */
-async function moveWaitingMailings(tx: Tx, moves: readonly AddressMove[]): Promise<void> {
+async function moveWaitingMailings(
+  tx: Tx,
+  moves: readonly AddressMove[],
+  ctx: Pick<Revocation, 'data'>,
+): Promise<void> {
   const own = moves.filter(({ from, to, isShared }) => !isShared && from !== to);
   if (own.length === 0) return;
-  const { rows } = await sql<{ id: string; to: string; organisationId: string }>`
-    select m.id, "to", sender.id as "organisationId"
-    from jsonb_to_recordset(${rowsAsJson(own)}::jsonb) as given ("from" text, "to" text, "territoryId" uuid)
+  const { rows } = await sql<WaitingMessage>`
+    select m.id, "to", sender.id as "organisationId", coalesce(names, '{}') as names, array(select name from ${listedPeople(ctx)}
+      where email = given."from" and listed."territoryId" = sender.id and name is not null) as "stillListed"
+    from jsonb_to_recordset(${rowsAsJson(own)}::jsonb) as given ("from" text, "to" text, "territoryId" uuid, names text[])
     join people.outbox_message as m on lower(m.recipient) = "from"
     left join people.mandate as held on held.id = m.mandate_id
     cross join lateral (select coalesce(held.organisation_id, m.organisation_id) as id) as sender
     where m.state = 'waiting' and m.bulk and m.mailing_id is not null and ("territoryId" is null or sender.id = "territoryId")
     for update of m`.execute(tx);
-  for (const { id, to, organisationId } of rows) {
+  for (const { id, to, organisationId, names, stillListed } of rows) {
+    if (stillListed.some((other) => names.every((name) => isAnotherPerson(name, other)))) continue;
     const hashes = hashedAddress(to);
     const refuses = (await refusedAddresses(tx, { organisationId }, [hashes])).size > 0;
     const { rows: moved } = await sql`with moved as (

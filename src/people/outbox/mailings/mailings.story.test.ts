@@ -501,3 +501,16 @@ onPeople(
     });
   },
 );
+
+onPeople('a subscriber keeps the waiting message of an address that a contact leaves', async (world) => {
+  const lead = await withSubscribers(world, 1);
+  await saveForm(lead, '/acteurs/nouveau', { name: 'Alpha', kind: 'startup' });
+  await saveForm(lead, '/acteurs/alpha/contacts/nouveau', { name: 'Marc Vidal', email: address('n1') });
+  await saveForm(lead, '/acteurs/alpha/contacts/nouveau', { name: 'Anne Roux', email: address('roux') });
+  await lead.send((await lead.get(everybody)).form(w.send), letter);
+  for (const [name, to] of Object.entries({ 'Marc Vidal': 'marc.vidal', 'Anne Roux': 'anne.roux' })) {
+    const { id } = await storedRow(world, 'register.contact', { name });
+    await saveForm(lead, `/acteurs/alpha/contacts/${id}`, { email: address(to) });
+  }
+  assert.deepEqual((await mailedTo(world, 'Lettre')).sort(), ['anne.roux', 'n1'].map(address));
+});
