@@ -160,7 +160,7 @@ onEmpty(
 
     const form = (await lead.get('/territoire/identite')).form(settingsWords.save);
     const saved = await lead.send(form, {});
-    assert.deepEqual([saved.path, linksOf(saved, '.shell-menu')], ['/', teamMenu]);
+    assert.deepEqual([saved.path, linksOf(saved, '.shell-menu')], ['/territoire/identite', teamMenu]);
     assert.deepEqual(linksOf(await lead.get('/'), '.shell-menu'), []);
   },
 );

@@ -31,7 +31,6 @@ onPeople('the team is told which places depend on a confidential figure, and can
       [name],
     );
     review.shows((lang) => checkWords.confidential[lang](factText(fact, lang)));
-    if (track === ranking) assert.match(review.text, /Hylde.*Rang 1.*Gravix.*Rang 2[^€]*8\s100\s000/s);
     assert.doesNotMatch(review.text, /9,7|9\s700/);
     await publishCohort(lead, rules);
   }

@@ -21,16 +21,16 @@ import { cohortWords } from './messages.ts';
 const namesShown = 30;
 
 /** By company, in the order of the rankings: its rank and its figure. */
-function rankTexts({ owner }: RuleSet, run: CurrentRun, lang: Lang): Map<string, string> {
+function rankTexts(run: CurrentRun, lang: Lang): Map<string, string> {
   const w = inLang(selectionWords, lang);
-  const audience = owner.kind === 'territory' ? 'team' : 'office';
+  // This page shows no confidential figure, even to the team.
+  const audience = 'office';
   const texts = new Map<string, string>();
   for (const { track, selected } of trackResults(run, audience))
     for (const { decision, rank } of selected) {
       if (!track.ranking || rank === null) continue;
       const { id } = decision.company;
-      // This page shows no confidential figure, even to the team.
-      const measure = measureFor(run, 'office', id, track.ranking.by);
+      const measure = measureFor(run, audience, id, track.ranking.by);
       const figure =
         measure.value === null && !measure.range ? '' : w.colon + knownText(track.ranking.by, measure, lang);
       texts.set(id, `${w.rank} ${rank} · ${track.title[lang]}${figure}`);
@@ -71,7 +71,7 @@ function DecisionNotice({ visit, ruleSet, text, companies }: DecisionNoticeProps
 export async function publicationReview(visit: Visit, ruleSet: RuleSet, run: CurrentRun): Promise<VNode> {
   const { lang } = visit;
   const w = inLang(cohortWords, lang);
-  const ranks = rankTexts(ruleSet, run, lang);
+  const ranks = rankTexts(run, lang);
   const order = new Map([...ranks.keys()].map((id, place) => [id, place]));
   const confidential = confidentialPlaces(run);
   const selected = withVerdict(run, 'in').map((decision): CheckedCompany => {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { unzipSync } from 'fflate';
 import { completenessNames, completenessRefusals, completenessWords } from '#intake/completeness/messages.ts';
+import { deskExportNames } from '#intake/desk/export-names.rules.ts';
 import { deskRefusals, deskWords } from '#intake/desk/messages.ts';
 import { noteRefusals, noteWords } from '#intake/notes/messages.ts';
 import { documentWords } from '#intake/parts.tsx';
@@ -93,7 +94,7 @@ async function readsAnswers(manager: Visitor, one: string): Promise<void> {
 async function checks(world: World, manager: Visitor, three: string): Promise<void> {
   const states = async (): Promise<string[]> =>
     (await exported(manager, await manager.get(`${list}?tri=projet`), 'csv')).map(
-      (row) => `${row[completenessWords.completeness.fr]} ${row[deskWords.openRequests.fr]}`,
+      (row) => `${row[deskExportNames.completude.fr]} ${row[deskWords.openRequests.fr]}`,
     );
   const [complete, incomplete, unchecked] = [
     completenessNames.complete.fr,
