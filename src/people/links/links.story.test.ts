@@ -79,8 +79,8 @@ const released = {
     path: '/agenda/inscription',
     ended: 200,
     revoked: 404,
-    sql: `insert into events.event (id, territory_id, state, title, description, starts_at, venue, place, takes_registrations, revision, updated_at)
-        select ID, territory_id, 'published', 'Apéro', '', '2026-12-10T17:00Z', 'elsewhere', 'Gare', true, 0, NOW
+    sql: `insert into events.event (id, territory_id, slug, state, title, description, starts_at, venue, place, takes_registrations, revision, updated_at)
+        select ID, territory_id, HASH, 'published', 'Apéro', '', '2026-12-10T17:00Z', 'elsewhere', 'Gare', true, 0, NOW
         from register.actor where slug = 'soitec';
       insert into events.registration (id, event_id, rank, state, seat, attended, name, email, lang, created_at)
         values (ID, ID, 1, 'registered', 1, false, 'Zoé (fictive)', EMAIL, 'fr', NOW);

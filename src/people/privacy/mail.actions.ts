@@ -6,7 +6,7 @@ import { readOnly, type Tx } from '#kit/db/database.ts';
 import { addressesOf } from '../core/persons.queries.ts';
 import { everyMailing } from '../outbox/mailings/queries.ts';
 import { withoutMentions } from '../outbox/mailings/rules.ts';
-import { storeErasedMailing } from '../outbox/mailings/writes.ts';
+import { eraseMailingsOnlyTo, storeErasedMailing } from '../outbox/mailings/writes.ts';
 import { eraseMessages } from '../outbox/writes.ts';
 import { mentionFinder } from './mentions.rules.ts';
 
@@ -30,6 +30,10 @@ export async function eraseMailAbout(
   { addresses, names, namesakes }: ErasedPerson,
   at: Date,
 ): Promise<void> {
+  await eraseMailingsOnlyTo(
+    tx,
+    addresses.map((address) => address.toLowerCase()),
+  );
   const required = declaredTables(ctx.data).flatMap(({ table, requiredMail }) =>
     requiredMail ? sql`select ${sql.ref(requiredMail)} as message_id from ${sql.table(table)}` : [],
   );

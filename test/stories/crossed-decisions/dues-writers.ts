@@ -72,7 +72,7 @@ function tick(account: Account): Account {
 const imports = [
   `POST ${members}/import`,
   `POST ${members}/import/apercu`,
-  'register/memberships/import.page.tsx',
+  'register/memberships/import/actions.ts',
 ];
 
 export const moves: Record<string, Move> = {
@@ -257,6 +257,7 @@ export const coveredElsewhere: Record<string, string[]> = {
     'register/memberships/linking.actions.ts',
     'register/memberships/reminders.actions.ts',
   ],
+  [story('imports/dues/sheet')]: ['register/imports/undo.actions.ts'],
   [story('panel/panel')]: [`POST ${members}`, 'action dues'],
   [story('joining/joining')]: [
     'POST /mon-entreprise/adhesion',

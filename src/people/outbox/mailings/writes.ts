@@ -55,6 +55,15 @@ export async function storeErasedMailing(
     where id = ${id}`.execute(tx);
 }
 
+/** A mailing that went to these addresses and to nobody else was written for their owner, so it loses its words. */
+export async function eraseMailingsOnlyTo(tx: Tx, addresses: readonly string[]): Promise<void> {
+  await sql`update people.mailing set subject = '', query = '', content = null, version = version + 1
+    where id in (
+      select mailing_id from people.outbox_message where mailing_id is not null and erased_at is null
+      group by mailing_id having bool_and(lower(recipient) = any(${addresses}::text[]))
+    )`.execute(tx);
+}
+
 /** A mailing that has left keeps its date and its counts. A draft that nobody saved since is deleted. */
 export async function eraseMailingsBefore(tx: Tx, before: Date): Promise<void> {
   await sql`delete from people.mailing
