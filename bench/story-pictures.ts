@@ -24,8 +24,9 @@ const pictures: Readonly<Record<string, readonly Picture[]>> = {
   'champions-done': [{ file: 'champions.jpg', height: 900 }],
   'vote-done': [{ file: 'vote.png', height: 1180 }],
   'payment-done': [{ file: 'fund.png', height: 880 }],
+  abroad: [{ file: 'thread.png', height: 1060, path: `/en${applicationPath}/fil`, isSignedIn: true }],
   'abroad-done': [
-    { file: 'thread.png', height: 1500, path: `/en${applicationPath}/fil` },
+    { file: 'programme.png', height: 1720, path: '/en/programme' },
     {
       file: 'delegation.jpg',
       height: 1300,

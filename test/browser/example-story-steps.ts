@@ -53,7 +53,7 @@ export async function openNextAction({ page }: Walker, key: ActionKey): Promise<
 /** Waits for the page on which the action ends, and presses the button that leads there if there is one. */
 export async function seeResult({ page }: Walker, key: ActionKey): Promise<void> {
   await page.locator(`.story-bar [data-story-done=${key === 'score' ? 'decision' : key}]`).waitFor();
-  const toResult = page.locator('.story-bar form:not([data-story-next]) button');
+  const toResult = page.locator('.story-bar form:not([data-story-next], [data-story-end]) button');
   if ((await toResult.count()) > 0) await toResult.click();
   await page.locator('.story-bar :is([data-story-next], [data-story-end])').waitFor();
 }

@@ -1,5 +1,6 @@
 // The bar above a demo's pages while its story is being played.
 import type { VNode } from 'preact';
+import { companiesPath } from '#champions/core/paths.rules.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { confirmationOf } from '#kit/http/just-saved.ts';
 import type { Route } from '#kit/http/route.ts';
@@ -14,9 +15,11 @@ import {
   mandateOf,
   nextAction,
   type Progress,
+  rankingId,
   type StoryAction,
   storyPath,
   tablePath,
+  threadPath,
 } from './rules.ts';
 
 interface Props {
@@ -49,7 +52,7 @@ function isBarShown({ path }: Visit, progress: Progress): boolean {
   if (nextAction(progress)) return true;
   const { outcome } = progress.states.abroad;
   const last = typeof outcome === 'object' ? outcome?.path : null;
-  return [last, `${applicationPath}/fil`, `${applicationPath}/suivi`].includes(path);
+  return [last, threadPath, `${applicationPath}/suivi`].includes(path);
 }
 
 function isLead({ viewer }: Visit): boolean {
@@ -120,7 +123,8 @@ function FormBar({ visit, progress, action }: Props & { readonly action: StoryAc
     <aside class="story-bar" aria-label={w.bar} data-story-form={action.key}>
       <p data-announced>
         <a href={visit.href(storyPath)}>{w.step(action.step)}</a>{' '}
-        <strong>{actionWords[action.key].instruction?.[visit.lang]}</strong>
+        <strong>{actionWords[action.key].instruction?.[visit.lang]}</strong>{' '}
+        {action.key === 'champions' && <a href={visit.href(companiesPath({ id: rankingId }))}>{w.ranking}</a>}
       </p>
       <a href={`#${progress.states[action.key].anchor}`} data-turbo="false" data-story-jump>
         {w.toForm}

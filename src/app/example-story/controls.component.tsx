@@ -5,7 +5,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { ProgressField } from '#kit/jobs/progress-page.tsx';
 import { dossierNavWords } from '#label/core/dossier.messages.ts';
 import { actionWords, storyWords } from './messages.ts';
-import { applicationPath, type StoryAction, storyPath, tablePath } from './rules.ts';
+import { applicationPath, type StoryAction, storyPath, tablePath, threadPath } from './rules.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -39,18 +39,17 @@ export function ActionButton({ visit, action: { key, player }, isDone, kind }: P
 
 export function EndLinks({ visit }: Pick<Props, 'visit'>): VNode {
   const w = inLang(storyWords, visit.lang);
-  const thread = `${applicationPath}/fil`;
+  const isAtThread = visit.path === threadPath;
   return (
-    <p class="row" data-story-end>
-      {visit.path !== thread && (
-        <a class="button" href={visit.href(thread)}>
-          {dossierNavWords.thread[visit.lang]}
-        </a>
-      )}
-      {[thread, storyPath].includes(visit.path) && (
+    <form class="row" method="post" action={visit.href(storyPath)} data-story-end>
+      <input type="hidden" name="open" value={isAtThread ? 'import' : 'thread'} />
+      <button type="submit" class="button">
+        {isAtThread ? w.ownFile : dossierNavWords.thread[visit.lang]}
+      </button>
+      {[threadPath, storyPath].includes(visit.path) && (
         <a href={visit.href(`${applicationPath}/suivi`)}>{w.localTeam}</a>
       )}
       <a href={visit.href('/entrer-comme')}>{w.otherRoles}</a>
-    </p>
+    </form>
   );
 }

@@ -226,9 +226,9 @@ story('the story starts in the table, and one button leads from each result to t
   assert.match((await who.get(award ?? assert.fail())).withStatus(200).text, /12\s000/);
   const box = 'actor-nivosphere-fictive';
   const added = await submit(who, await press(who, fund), box, { [box]: 'yes' });
-  assert.ok(
-    assertShows(await press(who, added), 'abroad', '/international/').root.querySelector('[data-story-end]'),
-  );
+  const thread = await press(who, assertShows(await press(who, added), 'abroad', '/international/'));
+  assert.ok(thread.root.querySelector('figure [data-kind=figure] a'), 'the team sees the cited figures');
+  assert.equal((await press(who, thread)).withStatus(200).path, '/acteurs/imports/nouveau');
 
   const authorOf = async (event: string): Promise<unknown> => {
     const query = 'select mandate_id from journal.entry where event = $1 order by seq desc limit 1';

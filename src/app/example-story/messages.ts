@@ -35,6 +35,8 @@ export const storyWords = {
     fr: 'L’équipe, son bâtiment et les engagements',
     en: 'The team, its building and the commitments',
   },
+  ranking: { fr: 'Voir le classement', en: 'See the ranking' },
+  ownFile: { fr: 'Importer votre propre tableur', en: 'Import your own spreadsheet' },
   otherRoles: { fr: 'Essayer les autres rôles', en: 'Try the other roles' },
   stopped: {
     fr: 'La candidature a été retirée ou refusée, ou son label a pris fin : le parcours s’arrête là.',
@@ -64,8 +66,8 @@ export const steps: readonly { readonly title: Said; readonly summary: Said }[] 
   {
     title: { fr: 'Le dossier', en: 'The application' },
     summary: {
-      fr: 'Répondez à la dernière question, puis lisez le dossier mis en page.',
-      en: 'Answer the last question, then read the typeset application.',
+      fr: 'Répondez à la question qui reste, puis lisez le dossier mis en page.',
+      en: 'Answer the one question left, then read the typeset application.',
     },
   },
   {
@@ -112,8 +114,8 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
   champions: {
     button: { fr: 'Choisir les champions', en: 'Choose the champions' },
     instruction: {
-      fr: 'Totem a classé les entreprises par croissance : vérifiez les cinq noms, puis publiez.',
-      en: 'Totem has ranked the companies by growth: check the five names, then publish.',
+      fr: 'Ces cinq entreprises ont la plus forte croissance : vérifiez leurs noms, puis publiez.',
+      en: 'These five companies grow fastest: check their names, then publish.',
     },
     saved: { fr: 'Le palmarès est publié : voyez-le sur le site.', en: 'Published: now see it on the site.' },
     see: { fr: 'Voir les champions sur le site', en: 'See the champions on the site' },
@@ -196,8 +198,8 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
     link: { fr: 'Voir votre subvention', en: 'See your grant', path: `/financements/dossiers/${grantId}` },
     see: { fr: 'Voir le fonds', en: 'See the fund' },
     outcome: ([cents = 0]) => ({
-      fr: `Votre équipe avait demandé une subvention à ce fonds, pour un salon à Tokyo : il en a versé ${formatAmount(BigInt(cents), 'fr')}.`,
-      en: `Your team had applied to this fund for a grant, for a show in Tokyo: it has paid ${formatAmount(BigInt(cents), 'en')} of it.`,
+      fr: `Ce fonds aide plusieurs projets, et vient de verser ${formatAmount(BigInt(cents), 'fr')} pour votre salon à Tokyo.`,
+      en: `This fund backs several projects, and has just paid ${formatAmount(BigInt(cents), 'en')} for your show in Tokyo.`,
     }),
   },
   abroad: {

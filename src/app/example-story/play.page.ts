@@ -13,6 +13,7 @@ import { readProgress } from './progress.queries.ts';
 import {
   type ActionKey,
   actions,
+  endPaths,
   mandateOf,
   nextAction,
   type Player,
@@ -49,6 +50,7 @@ const completions: Readonly<
 /**
  * POST /parcours: prepares the action named by `step`, enters its role and opens its form. One that is done opens its result.
  * `open=table` opens the table instead. `open=result` finishes another role's form, and shows a public result signed out.
+ * `open=thread` and `open=import` need no step, and open that page as the team.
  */
 export const postStory: Screen = async (visit) => {
   if (!visit.site.demo) throw new Stop('NOT_FOUND');
@@ -56,6 +58,8 @@ export const postStory: Screen = async (visit) => {
   const [asked, opens] = [form.text('step'), form.text('open')];
   const action = actions.find(({ key }) => key === asked);
   const progress = await readProgress(visit.ctx);
+  const endPath = endPaths.get(opens);
+  if (progress && endPath) return openAs(visit, 'territory-lead', endPath);
   if (!action || !progress) return redirect(visit, storyPath);
   const { outcome } = progress.states[action.key];
   const next = nextAction(progress);

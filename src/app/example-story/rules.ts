@@ -8,6 +8,12 @@ export const applicationSlug = 'digital-grenoble-repetition';
 export const applicationId = exampleId(`candidature/${applicationSlug}`);
 export const applicationSubject = `label/candidature/${applicationId}`;
 export const applicationPath = `/candidatures/${applicationSlug}`;
+export const threadPath = `${applicationPath}/fil`;
+/** What the finished story opens as the team, by the value of `open`. */
+export const endPaths: ReadonlyMap<string, string> = new Map([
+  ['thread', threadPath],
+  ['import', '/acteurs/imports/nouveau'],
+]);
 export const rankingId = exampleId('champions/story');
 export const grantId = exampleId('application/story');
 export const buildingSlug = 'halle-des-cimes-fictive';

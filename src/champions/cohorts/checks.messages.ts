@@ -44,6 +44,6 @@ export const checkWords = {
     en: 'Its http:// website is shown without a link.',
   },
   address: { fr: 'Pas d’e-mail de contact.', en: 'No contact e-mail.' },
-  complete: { fr: 'Compléter', en: 'Complete' },
+  complete: { fr: 'Compléter', en: 'Fill in' },
   completeAll: { fr: 'Compléter leurs pages en une fois', en: 'Complete their pages in one go' },
 } as const;

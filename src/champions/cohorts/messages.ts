@@ -27,9 +27,9 @@ export const cohortWords = {
   },
   confidentialPlaces: {
     fr: (count: number) =>
-      `Places qui reposent sur un chiffre confidentiel : ${count}. Le chiffre ne sera pas publié, mais la sélection peut en faire deviner l’ordre de grandeur. Cliquez sur un nom pour écarter l’entreprise.`,
+      `Entreprises retenues sur un chiffre confidentiel : ${count}. Le chiffre ne sera pas publié, mais la sélection peut en faire deviner l’ordre de grandeur. Cliquez sur un nom pour écarter l’entreprise.`,
     en: (count: number) =>
-      `Places that depend on a confidential figure: ${count}. The figure will not be published, but readers may estimate it from the selection. Click a name to leave the company out.`,
+      `Companies selected on a confidential figure: ${count}. The figure will not be published, but readers may estimate it from the selection. Click a name to leave the company out.`,
   },
   message: { fr: 'Votre mot dans le courriel du badge', en: 'Your words in the badge email' },
   selectedContacts: {
