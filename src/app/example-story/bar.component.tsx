@@ -1,6 +1,5 @@
 // The bar above a demo's pages while its story is being played.
 import type { VNode } from 'preact';
-import { companiesPath } from '#champions/core/paths.rules.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { confirmationOf } from '#kit/http/just-saved.ts';
 import type { Route } from '#kit/http/route.ts';
@@ -15,7 +14,7 @@ import {
   mandateOf,
   nextAction,
   type Progress,
-  rankingId,
+  rankingResultPath,
   type StoryAction,
   storyPath,
   tablePath,
@@ -124,7 +123,7 @@ function FormBar({ visit, progress, action }: Props & { readonly action: StoryAc
       <p data-announced>
         <a href={visit.href(storyPath)}>{w.step(action.step)}</a>{' '}
         <strong>{actionWords[action.key].instruction?.[visit.lang]}</strong>{' '}
-        {action.key === 'champions' && <a href={visit.href(companiesPath({ id: rankingId }))}>{w.ranking}</a>}
+        {action.key === 'champions' && <a href={visit.href(rankingResultPath)}>{w.ranking}</a>}
       </p>
       <a href={`#${progress.states[action.key].anchor}`} data-turbo="false" data-story-jump>
         {w.toForm}

@@ -5,7 +5,14 @@ import type { Visit } from '#kit/http/visit.ts';
 import { ProgressField } from '#kit/jobs/progress-page.tsx';
 import { dossierNavWords } from '#label/core/dossier.messages.ts';
 import { actionWords, storyWords } from './messages.ts';
-import { applicationPath, type StoryAction, storyPath, tablePath, threadPath } from './rules.ts';
+import {
+  applicationPath,
+  rankingResultPath,
+  type StoryAction,
+  storyPath,
+  tablePath,
+  threadPath,
+} from './rules.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -16,7 +23,8 @@ interface Props {
 }
 
 export function ActionButton({ visit, action: { key, player }, isDone, kind }: Props): VNode {
-  const startsAtTable = key === 'champions' && !isDone && visit.path !== tablePath;
+  const startsAtTable =
+    key === 'champions' && !isDone && ![tablePath, rankingResultPath].includes(visit.path);
   const { button, see } = actionWords[key];
   const label = startsAtTable ? storyWords.toTable : isDone ? see : button;
   return (

@@ -1,4 +1,5 @@
 // The example's story: one application, taken through six steps and nine actions.
+import { ruleSetPath } from '#champions/core/paths.rules.ts';
 import { exampleId } from '#kit/base/ids.ts';
 
 export const storyPath = '/parcours';
@@ -15,6 +16,7 @@ export const endPaths: ReadonlyMap<string, string> = new Map([
   ['import', '/acteurs/imports/nouveau'],
 ]);
 export const rankingId = exampleId('champions/story');
+export const rankingResultPath = ruleSetPath({ id: rankingId });
 export const grantId = exampleId('application/story');
 export const buildingSlug = 'halle-des-cimes-fictive';
 export const tradeShowSlug = 'salon-deeptech-de-tokyo-fictif';

@@ -25,7 +25,7 @@ export const showcaseWords = {
     fr: (count: number) => `sur ${counted(count, 'fr', 'examinée')}`,
     en: (count: number) => `of ${counted(count, 'en', 'considered', 'considered')}`,
   },
-  missingAmount: { fr: ', mais au moins un montant manque', en: ', but at least one amount is missing' },
+  missingAmount: { fr: ', parfois en partie', en: ', some of it partial' },
   bracket: { fr: ', dont au moins une tranche', en: ', with at least one range' },
   knownFor: {
     fr: (count: number, all: number) => `chiffre connu pour ${count}\u00a0sur\u00a0${all}`,
