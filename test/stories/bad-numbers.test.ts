@@ -145,6 +145,8 @@ const unmarked: readonly RegExp[] = [
   / (postcode|(investors|customers|hiring|partners)Until|tranche-\d+-day|laureates-\d+)$/,
   /\/(hubs\/statut until|import readOn|examen due|complement date|suppleant\/fin ends|retour cost)$/,
   /\/(huis-clos (for|against|abstain)|demande (cost|asked|deMinimis))$/,
+  // A mailing is proposed for now, and its day is read only for later.
+  /\/courriel sendDay$/,
   // A blank criterion is refused for its missing measure before its threshold is read. The first three are filled in.
   /\/(eligibilite criterion-([4-9]|1\d)|voies\/\S+ criterion-\d+)-value$/,
 ];
