@@ -49,7 +49,7 @@ export function certificateDocument(certificate: IssuedCertificate, lang: Lang):
     subtitle: w[kind === 'last' && isFirstLayout(certificate) ? 'later' : kind],
     meta: [
       { label: w.funder, value: `${envelope.funder.name}, SIRET ${formatSiret(envelope.funder.siret)}` },
-      { label: names.envelope, value: envelope.name[lang] },
+      { label: w.envelope, value: envelope.name[lang] },
       {
         label: names.beneficiary,
         value: `${content.beneficiary}, ${formatIdentity(holderAt(award, at), lang)}`,

@@ -67,6 +67,7 @@ export const documentWords = {
     en: 'Version {text}. It replaces the previous one.',
   },
   funder: { fr: 'Financeur', en: 'Funder' },
+  envelope: { fr: 'Enveloppe', en: 'Budget' },
   award: { fr: 'Aide attribuée', en: 'Award' },
   decision: { fr: 'Décision', en: 'Decision' },
   dated: { fr: '{text}, du {day}', en: '{text}, dated {day}' },
