@@ -90,7 +90,7 @@ function OtherCounts({
   return (
     <Card id="other-counts" title={w.others}>
       <DataTable
-        caption={w.others}
+        caption={w.othersCaption}
         hideCaption
         rows={counts}
         columns={[

@@ -22,6 +22,7 @@ export const registerCountWords = {
     en: `${territoryWords.companiesDefinition.en} Only those of the type “Startup” are counted.`,
   },
   others: { fr: 'Autres chiffres de l’annuaire', en: 'Other figures from the directory' },
+  othersCaption: { fr: 'Valeurs et périmètres', en: 'Values and areas' },
   research: {
     fr: 'Entreprises en activité du territoire qui ont un lien public « Issu de » vers un laboratoire, une université ou une école. Ce chiffre est un minimum.',
     en: 'The territory’s active companies with a public “Spun off from” link to a laboratory, a university or a school. This figure is a minimum.',
