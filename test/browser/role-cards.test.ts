@@ -140,7 +140,8 @@ const cards: Readonly<Record<ExampleRole, Card>> = {
     async play(who) {
       await follow(who, '/completude');
       await submit(who, formOf(who, '/acceptation'), { contact: 'Chargé de mission 1 (fictif)' });
-      await follow(who, '/');
+      await who.page.locator('.shell-foot form:has([name=vers]) button').click();
+      await who.page.locator('.site-header').waitFor();
       await follow(who, '/reseau');
       await who.reads('Grenoble (fictif)');
     },

@@ -149,6 +149,12 @@ test('the browser’s refusal of a half-typed date is said', async () => {
 });
 
 test('at 400 % the directory’s introduction is whole, and forced colours mark one tab', async () => {
+  // An empty directory has no row of views.
+  const lead = await asLead('/mon-espace');
+  await lead.request.post('/acteurs/nouveau', {
+    form: { name: 'Algolab', kind: 'startup', commune: 'Sète' },
+  });
+  await lead.close();
   const page = await browser.newPage({ viewport: { width: 320, height: 256 }, forcedColors: 'active' });
   await page.goto(`${app.url}/acteurs`);
   assert.ok(await page.locator('.lead').evaluate((lead) => lead.scrollHeight <= lead.clientHeight + 1));

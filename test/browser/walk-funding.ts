@@ -44,8 +44,9 @@ async function signIn(instance: Instance, user: User, email: string): Promise<Us
   return user;
 }
 
-function task(user: User, name: string): Promise<void> {
-  return user.follow(bold('Mon espace'), `${name} :`);
+async function task(user: User, name: string): Promise<void> {
+  await user.goTo(bold('Accueil'));
+  await user.follow(`${name} :`);
 }
 
 /** The texts of the page's main buttons. */

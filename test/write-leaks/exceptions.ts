@@ -81,7 +81,7 @@ export const instanceWideRoles: Readonly<Partial<Record<Role, RegExp>>> = {
   administrator:
     /^\/(mandats|courriels|donnees-personnelles|site|pages\/texte|territoire\/(pages|identite|menu|pied-de-page))\b/,
   programme_office:
-    /^\/(site\/pages|actualites\/nouvelle\/labels|appels|labels|mandats\/(fonctions|roles-publics)|instruction|decisions|reseau|jury|jurys\/:kind\/:call\/reunion|international|financements\/faits|candidatures\/:slug\/(synthese|suivi))\b/,
+    /^\/(site\/(pages|illustrations)|actualites\/nouvelle\/labels|appels|labels|mandats\/(fonctions|roles-publics)|instruction|decisions|reseau|jury|jurys\/:kind\/:call\/reunion|international|financements\/faits|candidatures\/:slug\/(synthese|suivi))\b/,
   deciding_authority: /^\/(decisions|instruction\/(:slug\/label|selection\/etapes))\b/,
   operator:
     /^\/financements\/(enveloppes|ecritures|paiements|de-minimis|releves|nature|faits|(dossiers|aides)\/selection)\b/,

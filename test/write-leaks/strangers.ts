@@ -36,16 +36,24 @@ export async function addStrangers(connection: Connection, gate: Gate, owner: Vi
   const statements: string[] = [];
   const person = (who: Stranger['who'], organisation: string, held: readonly Role[]): Stranger => {
     const [id, token] = [randomUUID(), randomUUID()];
+    const mandates = held.map(() => randomUUID());
     statements.push(
       `insert into people.person (id, name, email, standing, created_at) values ('${id}', 'Tiers', '${id}@exemple.invalid', 'user', now())`,
       ...held.map(
-        (role) => `insert into people.mandate (id, person_id, organisation_id, role, starts_on, granted_by)
-        values (gen_random_uuid(), '${id}', '${organisation}', '${role}', '2000-01-01', 'test')`,
+        (
+          role,
+          rank,
+        ) => `insert into people.mandate (id, person_id, organisation_id, role, starts_on, granted_by)
+        values ('${mandates[rank]}', '${id}', '${organisation}', '${role}', '2000-01-01', 'test')`,
       ),
       `insert into people.session (token_hash, person_id, mandate_id, created_at, expires_at)
        select '${sha256(token)}', person_id, id, now(), '2100-01-01' from people.mandate where person_id = '${id}' limit 1`,
     );
-    return { who, cookie: `totem_session=${token}`, owns: who === 'colleague' ? [id] : [id, organisation] };
+    return {
+      who,
+      cookie: `totem_session=${token}`,
+      owns: who === 'colleague' ? [id] : [id, organisation, ...mandates],
+    };
   };
   const strangers: Stranger[] = [{ who: 'nobody', cookie: '', owns: [] }];
   for (const role of roles.filter((one) => admits(gate, one))) {
