@@ -17,7 +17,6 @@ import {
   requestWords,
   stageNames,
 } from '#register/introductions/request.messages.ts';
-import { needLabels } from '#register/need-data/need.rules.ts';
 import { needWords } from '#register/needs/messages.ts';
 import { shortlistPageWords } from '#register/shortlist/messages.ts';
 import { shortlistWords } from '#register/shortlist-links/messages.ts';
@@ -120,6 +119,8 @@ async function settles(who: Walker, next: Locator): Promise<void> {
 const toggle = (who: Walker, word: 'add' | 'remove', name: string): Locator =>
   who.find('link', about(shortlistWords[word], name));
 
+const raising = ({ page }: Walker): Locator => page.locator('.need-links a[href*="need=investors"]');
+
 /** Answers how many taps it took. The browser counts them, so a field can only be typed in after a tap. */
 async function asksForIntroductions(who: Walker): Promise<number> {
   const { page } = who;
@@ -131,9 +132,13 @@ async function asksForIntroductions(who: Walker): Promise<number> {
     await page.keyboard.insertText(text);
   };
   await who.opens('/en');
+  await page.locator('.hero a[href$="/acteurs"]').tap();
   await types('q', 'robotics');
-  await checkPage(who);
-  await who.find('button', needLabels.investors).tap();
+  await page.keyboard.press('Enter');
+  await page.waitForURL(/q=robotics/);
+  await settles(who, raising(who));
+  await raising(who).tap();
+  await page.waitForURL(/need=investors/);
   await settles(who, toggle(who, 'add', 'Agribot'));
   assert.deepEqual((await page.locator('.actor-card h3').allTextContents()).sort(), wanted);
   for (const name of wanted) {
@@ -233,7 +238,8 @@ test('a shortlist survives the Back button and the home page, and needs no scrip
   });
   await toggle(ann, 'remove', 'Brasarm').waitFor();
   await ann.opens('/en');
-  await ann.presses(needLabels.investors);
+  await ann.page.locator('.hero a[href*="/acteurs"]').first().tap();
+  await raising(ann).tap();
   await ann.page.waitForURL(/need=investors&company=coquille&company=agribot&company=brasarm/);
   await ann.follows(followWords.title);
   await settles(ann, ann.find('button', followWords.follow));
