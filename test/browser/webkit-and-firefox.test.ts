@@ -66,17 +66,9 @@ class User {
     await this.window.evaluate(`${found}.scrollIntoView({ block: 'center', behavior: 'instant' })`);
   }
 
-  /** A driver clicks at a position, and misses if the page has scrolled meanwhile. Retry only what is safe to press twice. */
-  async clicks(selector: string, triesLeft = 0): Promise<void> {
+  async clicks(selector: string): Promise<void> {
     await this.sees(selector);
-    await this.window.evaluate(
-      `(window.isClickAwaited = true, document.querySelector(${JSON.stringify(selector)})
-        .addEventListener('click', () => { window.isClickAwaited = false; }, { once: true }), null)`,
-    );
     await this.window.click(selector);
-    // Evaluating fails while the next page loads.
-    const isMissed = await this.window.evaluate('window.isClickAwaited === true').catch(() => false);
-    if (isMissed && triesLeft > 0) await this.clicks(selector, triesLeft - 1);
   }
 
   async types(selector: string, text: string): Promise<void> {
@@ -211,7 +203,7 @@ async function followStory(user: User): Promise<void> {
     met.push(request);
     await user.hasNoSidewaysScroll();
     if (request.startsWith('form ')) await (storyForms[request] ?? assert.fail(request))(user);
-    else if (request !== 'end') await user.clicks('.story-bar form button', 1);
+    else if (request !== 'end') await user.clicks('.story-bar form button');
   }
 }
 

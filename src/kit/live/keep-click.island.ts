@@ -16,10 +16,16 @@ function dropOvertakenAnswer(): void {
   document.addEventListener('turbo:submit-start', () => {
     isOvertaken = answered !== undefined;
   });
-  document.addEventListener('turbo:submit-end', (event) => {
-    const { fetchResponse } = (event as CustomEvent<{ fetchResponse?: { location: URL } }>).detail;
-    answered = fetchResponse?.location.href;
+  const noteAnswer = (event: Event): void => {
+    answered = answerOf(event)?.location.href;
     isOvertaken = false;
+  };
+  // Not on `turbo:submit-end`: in WebKit, the answer's visit may begin before that event.
+  document.addEventListener('turbo:before-fetch-response', (event) => {
+    if (event.target instanceof HTMLFormElement) noteAnswer(event);
+  });
+  document.addEventListener('turbo:submit-end', (event) => {
+    if (!answerOf(event)) noteAnswer(event);
   });
   // A link that is followed meanwhile is the reader's choice.
   document.addEventListener('turbo:click', () => {
@@ -30,6 +36,10 @@ function dropOvertakenAnswer(): void {
       event.preventDefault();
     answered = undefined;
   });
+}
+
+function answerOf(event: Event): { readonly location: URL } | undefined {
+  return (event as CustomEvent<{ fetchResponse?: { location: URL } }>).detail.fetchResponse;
 }
 
 /** A browser fires no click when the button moves or goes between the press and the release. */
