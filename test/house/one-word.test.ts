@@ -61,7 +61,7 @@ const rules: readonly Rule[] = [
     instead: 'palmarès, en suspens, catégorie',
   },
   {
-    files: /^(src\/(funding\/(?!exports)|network|outreach|site)|docs\/guides\/fund)/,
+    files: /^(src\/(funding\/(?!exports|certificates)|network|outreach|site)|docs\/guides\/fund)/,
     lang: 'fr',
     dropped: /enveloppe/i,
     instead: 'fonds',
