@@ -5,7 +5,7 @@ import type { ImportRow } from '#kit/imports/cells.ts';
 import { personOf } from '#kit/imports/person-columns.ts';
 import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
 import type { ImportFile } from '#kit/imports/spec.ts';
-import { type FoundMember, memberReader } from '../import-members.rules.ts';
+import { memberReader } from '../import-members.rules.ts';
 import { paymentReader } from '../import-payment.rules.ts';
 import { termsReader } from '../import-terms.rules.ts';
 import { questions, remarks } from '../import-words.rules.ts';
@@ -13,7 +13,8 @@ import { type RowYear, statesMembership, yearReader } from '../import-years.rule
 import { paymentNews } from '../payment.rules.ts';
 import { MemberIndex, type Membership, withoutDuplicates } from '../rules.ts';
 import { describe } from './changes.rules.ts';
-import { type Group, nameOf, newMembership, newPrefix, type Recorded } from './entries.rules.ts';
+import { type Entry, type Group, nameOf, newMembership, newPrefix, type Recorded } from './entries.rules.ts';
+import { repeatFinder } from './merged.rules.ts';
 
 function sameKey(year: number | null, ...texts: readonly (string | null)[]): string {
   return JSON.stringify([
@@ -62,15 +63,23 @@ export function groupsOf(recorded: Recorded, file: ImportFile, preview: PreviewR
   const index = new MemberIndex(all);
   const paymentIn = paymentReader(file);
   const groups = new Map<string, Group>();
-  const groupOf = (member: FoundMember, year: number): Group => {
+  const repeatedBy = repeatFinder();
+  const gather = (entry: Entry, year: number): void => {
+    const { member, line } = entry;
     const known = index.find(member);
-    const id = `${newPrefix}${groups.size}`;
-    const [held, ...namesakes] = withoutDuplicates(known.filter((one) => one.year === year));
-    const row = held ?? newMembership(member, year, id, known[0]?.holder);
+    const ofYear = known.filter((one) => one.year === year);
+    const counted = withoutDuplicates(ofYear);
+    const repeated = repeatedBy(ofYear, entry);
+    if (repeated && !counted.includes(repeated)) {
+      preview.push({ line, name: nameOf(repeated), outcome: 'unchanged', detail: describe(repeated, lang) });
+      return;
+    }
+    const held = repeated ?? counted[0];
+    const row = held ?? newMembership(member, year, `${newPrefix}${groups.size}`, known[0]?.holder);
     if (!held) index.add(row);
-    const group = groups.get(row.id) ?? { row, namesakes, entries: [] };
+    const group = groups.get(row.id) ?? { row, namesakes: counted.filter((one) => one !== row), entries: [] };
+    group.entries.push(entry);
     groups.set(row.id, group);
-    return group;
   };
   for (const row of file.rows) {
     const { line } = row;
@@ -92,8 +101,7 @@ export function groupsOf(recorded: Recorded, file: ImportFile, preview: PreviewR
       const member = year !== null && 'order' in terms ? memberOf(row, year) : null;
       if (!('order' in terms)) skip(terms);
       else if (member && !('actorId' in member)) skip(member);
-      else if (member && year !== null)
-        groupOf(member, year).entries.push({ ...terms, line, member, payment });
+      else if (member && year !== null) gather({ ...terms, line, member, payment }, year);
     }
   }
   return [...groups.values()];

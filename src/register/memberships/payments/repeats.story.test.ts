@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
+import { previewWords } from '#kit/imports/messages.ts';
 import { apiAs } from '../../../../test/harness/api-client.ts';
+import { mergeProfiles } from '../../../../test/harness/merge-steps.ts';
 import { applyPreview, uploadPeople } from '../../../../test/harness/subscriber-steps.ts';
 import { onPeople, type World } from '../../../../test/harness/world.ts';
 import { memberWords } from '../messages.ts';
@@ -10,6 +12,7 @@ async function treasurer(world: World) {
   const [team, api] = [await world.enter('mandate/territory-lead'), await apiAs(world, 'territory-lead')];
   return {
     api,
+    team,
     /** Answers its undo. */
     imported: async (...rows: string[]) => {
       const file = ['Société;Montant;Référence;Statut', ...rows].join('\n');
@@ -63,3 +66,33 @@ onPeople(
     assert.deepEqual(await totals(), [1, 300]);
   },
 );
+
+onPeople('after a merge, a file imported again asks nothing and adds no payment', async (world) => {
+  const { api, team, totals } = await treasurer(world);
+  const preview = (rows: string[]) => {
+    const file = ['Société;Cotisation;Référence;Montant payé', ...rows].join('\n');
+    return uploadPeople(team, `${membersPath}/import`, file, { 'part-paid': 'part' });
+  };
+  const pairs = [
+    ['Kerlum;300;A;300', 'Orvalys;200;B;200'],
+    ['Belcaire;300;;300', 'Corvane;300;;300'],
+    ['Dorlisse;300;C;300', 'Ermitz;200;;0'],
+    ['Falunes;300;;100', 'Galtrie;300;;50'],
+    ['Hydrane;300;D;100', 'Isorel;300;E;200'],
+  ];
+  const rows = pairs.flat();
+  const nameIn = (row: string) => row.split(';')[0];
+  for (const row of rows) await api.done('POST', '/actors', { name: nameIn(row), kind: 'startup' });
+  await applyPreview(team, await preview(rows));
+  for (const names of pairs.map((pair) => pair.map(nameIn)))
+    await mergeProfiles(
+      team,
+      names.map((name) => name.toLowerCase()),
+      names[0],
+    );
+  for (const again of [rows, rows.toReversed(), pairs.map(([one]) => one), pairs.map(([, other]) => other)])
+    (await preview(again)).shows(previewWords.nothing);
+  assert.deepEqual(await totals(), [5, 1850]);
+  await applyPreview(team, await preview([...rows, 'Novelie;40;F;40']));
+  assert.deepEqual(await totals(), [6, 1890]);
+});
