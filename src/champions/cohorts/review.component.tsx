@@ -94,12 +94,6 @@ export async function publicationReview(visit: Visit, ruleSet: RuleSet, run: Cur
       <SharedSirenNotice visit={visit} shared={run.sharedSirens} path={ruleSetPath(ruleSet)} />
       <SameSirenNotice run={run} lang={lang} />
       <DecisionNotice visit={visit} ruleSet={ruleSet} text={w.tiedLeftOut(tied.length)} companies={tied} />
-      <DecisionNotice
-        visit={visit}
-        ruleSet={ruleSet}
-        text={w.confidentialPlaces(confidential.size)}
-        companies={selected.filter(({ id }) => confidential.has(id))}
-      />
       {
         await checkTable(
           visit,
@@ -108,6 +102,12 @@ export async function publicationReview(visit: Visit, ruleSet: RuleSet, run: Cur
           w.members + w.colon + formatNumber(selected.length, lang),
         )
       }
+      <DecisionNotice
+        visit={visit}
+        ruleSet={ruleSet}
+        text={w.confidentialPlaces(confidential.size)}
+        companies={selected.filter(({ id }) => confidential.has(id))}
+      />
       <p>
         {undecided.length > 0 && `${w.undecidedLeftOut}${formatNumber(undecided.length, lang)}. `}
         <a href={visit.href(companiesPath(ruleSet))}>{w.editList}</a>

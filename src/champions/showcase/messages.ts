@@ -25,6 +25,10 @@ export const showcaseWords = {
     fr: (count: number) => `sur ${counted(count, 'fr', 'examinée')}`,
     en: (count: number) => `of ${counted(count, 'en', 'considered', 'considered')}`,
   },
+  undecided: {
+    fr: (count: string) => `, dont ${count} sans données suffisantes`,
+    en: (count: string) => `, ${count} of them without enough data`,
+  },
   missingAmount: { fr: ', parfois en partie', en: ', some of it partial' },
   bracket: { fr: ', dont au moins une tranche', en: ', with at least one range' },
   knownFor: {

@@ -22,7 +22,8 @@ type Props = { lang: Lang; cohort: Cohort; showcase: Showcase };
 
 export function CohortTotals({ lang, cohort, showcase: { totals } }: Props): VNode {
   const w = inLang(showcaseWords, lang);
-  const examined = w.examined(cohort.examined);
+  const undecided = cohort.undecided > 0 ? w.undecided(formatNumber(cohort.undecided, lang)) : '';
+  const examined = w.examined(cohort.examined) + undecided;
   return (
     <ul class="showcase-totals" aria-label={w.totals}>
       <li>

@@ -37,5 +37,5 @@ test('beyond six items, the last box stands for the others and takes their lines
 
 test('a long text is not cut inside a number', () => {
   for (const number of ['1,000,000', '1\u202f000\u202f000'])
-    assert.equal(shortened(`${'a'.repeat(70)} ${number} jobs`), `${'a'.repeat(70)}…`);
+    assert.equal(shortened(`${'a'.repeat(100)} ${number} jobs`), `${'a'.repeat(100)}…`);
 });

@@ -77,9 +77,9 @@ export function linesBetween(before: Step, after: Step): Line[] {
   return [...lines].map(([path, dotted]) => ({ path, dotted }));
 }
 
-/** For a box. Cut between two values or two words, so never inside a number. */
+/** For a box, which holds a vote's result in words. Cut between two values or two words, so never inside a number. */
 export function shortened(text: string): string {
-  return text.length <= 80
+  return text.length <= 110
     ? text
-    : `${text.slice(0, 76).replace(text.includes(' · ') ? / ·[^·]*$/ : /,? [^ ]*$/, '')}…`;
+    : `${text.slice(0, 106).replace(text.includes(' · ') ? / ·[^·]*$/ : /,? [^ ]*$/, '')}…`;
 }
