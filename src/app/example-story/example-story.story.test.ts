@@ -213,7 +213,10 @@ story('the story starts in the table, and one button leads from each result to t
   assert.equal(table.path, tablePath);
   const published = await submit(who, await press(who, table), 'result');
   const champions = assertShows(await press(who, published), 'champions', '/champions');
-  const answered = await submit(who, await press(who, champions), 'text', { text: 'Camille Roux' });
+  const question = await press(who, champions);
+  await submit(who, question, 'text', { text: 'Camille Roux' });
+  // After an automatic save, the button has nothing left to write.
+  const answered = await submit(who, await who.get(question.path), 'text');
   const dossier = assertShows(await press(who, answered), 'dossier', `${applicationPath}/dossier/lecture`);
   assert.ok(dossier.root.querySelector('.story-bar a[href$="/dossier.pdf"]'));
   const supporters = assertShows(await press(who, dossier), 'support', applicationPath).shows('Nivosphère');

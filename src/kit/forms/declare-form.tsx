@@ -329,7 +329,9 @@ async function answer<Thing, Done>(
   const next = (await declaration.next?.(done.value, visit, thing)) ?? declaration.back(visit, thing);
   if (typeof next !== 'string') return next;
   const redirection = redirect(visit, next, declaration.headers?.(visit, done.value));
-  return spec.saved ? markSaved(visit, redirection) : redirection;
+  if (spec.saved) return markSaved(visit, redirection);
+  // An automatic save may have left the button nothing to write.
+  return autosaves(declaration, thing) ? markSaved(visit, redirection, 'recorded') : redirection;
 }
 
 /** Runs the action up to its first write, so that a form that is already refused names its other faults too. */
