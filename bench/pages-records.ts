@@ -328,11 +328,17 @@ async function summaryFirst(as: Site): Promise<SeenPage[]> {
 
 async function inFunding(as: Site): Promise<SeenPage[]> {
   const [manager, operator] = [as('fund_manager'), as('operator')];
+  const approve = async (): Promise<SeenPage> => {
+    const label = 'Approuver l’ordre';
+    const page = await operator.get(linkTo(await operator.get('/financements/paiements'), label));
+    const { action, fields } = page.form(label);
+    return operator.post(action, { ...fields, unsigned: 'yes' });
+  };
   await press(manager, 'Préparer l’ordre');
-  await press(operator, 'Approuver l’ordre');
+  await approve();
   const file = await press(manager, 'Créer le fichier de virements');
   await press(manager, 'Préparer l’ordre');
-  await press(operator, 'Approuver l’ordre');
+  await approve();
   await press(manager, 'Préparer l’ordre');
   const lines = Array.from({ length: 100 }, (_one, rank) => ({ cents: BigInt(-1000 - rank) }));
   const statement = await upload(operator, camt053({ iban: rehearsalIbans[0], day: inDays(0), lines }));

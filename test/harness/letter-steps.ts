@@ -19,7 +19,7 @@ export async function inviteLetter(
     'Adresse électronique du signataire': 'signataire-1@exemple.invalid',
   });
   assert.equal(page.status, 200, page.text.slice(0, 400));
-  const link = page.root.querySelector('.notice a')?.getAttribute('href') ?? '';
+  const link = page.root.querySelector('.notice a[href^="/lettres/"]')?.getAttribute('href') ?? '';
   assert.match(link, /^\/lettres\/[\w-]{43}$/);
   return { team, link };
 }
