@@ -67,7 +67,7 @@ test('a sitting followed on five screens at once', async () => {
   await other.goto(`${base}/ma-place`);
   await other.getByLabel('Pour').check({ force: true });
   await press(other, 'Voter');
-  await other.getByText('Votre vote est enregistré').waitFor();
+  await other.getByText('Votre vote est enregistré', { exact: true }).waitFor();
   await other.locator('.ballot-receipt:focus').waitFor();
   await press(other, seatWords.change.fr);
   const receipt = other.locator('body > [aria-live]', { hasText: seatWords.receipt.fr });

@@ -54,6 +54,8 @@ function slowSite(world: World) {
     holdFiles: () => {
       const held = Promise.withResolvers<void>();
       gate = held.promise;
+      // A test may reject it before the job waits for it.
+      gate.catch(() => {});
       return held;
     },
     /** Sends a request that cannot end yet, and answers where it is sent meanwhile. */
