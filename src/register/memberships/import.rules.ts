@@ -39,14 +39,15 @@ function forAll(question: ImportQuestion): ImportQuestion {
 export function planImport(recorded: Recorded, file: ImportFile): ImportPlan<ImportedMembership> {
   const { lang, ask } = file;
   const rows: PreviewRow[] = [];
-  const groups = groupsOf(recorded, file, rows);
+  const repeated: ImportedMembership[] = [];
+  const groups = groupsOf(recorded, file, rows, repeated);
   const deleted = new MemberIndex(recorded.deleted);
   const counts = new Map<string, number>();
   const plan: Planning = {
     ...recorded,
     lang,
     totals: new ReceivedTotals(lang),
-    repeated: [],
+    repeated,
     askAbout: ({ row }, question, facts) => {
       const who = `${nameOf(row)}, ${row.year}`;
       const isShared = groups.length > 1 && sharedQuestions.includes(question.name);

@@ -13,8 +13,16 @@ import { type RowYear, statesMembership, yearReader } from '../import-years.rule
 import { paymentNews } from '../payment.rules.ts';
 import { MemberIndex, type Membership, withoutDuplicates } from '../rules.ts';
 import { describe } from './changes.rules.ts';
-import { type Entry, type Group, nameOf, newMembership, newPrefix, type Recorded } from './entries.rules.ts';
-import { repeatFinder } from './merged.rules.ts';
+import {
+  type Entry,
+  type Group,
+  type ImportedMembership,
+  nameOf,
+  newMembership,
+  newPrefix,
+  type Recorded,
+} from './entries.rules.ts';
+import { asRepeated, repeatFinder } from './merged.rules.ts';
 
 function sameKey(year: number | null, ...texts: readonly (string | null)[]): string {
   return JSON.stringify([
@@ -44,7 +52,12 @@ function exactFinder(all: readonly Membership[]): (row: ImportRow, year: RowYear
 }
 
 /** Gathers the rows by membership, and accounts for those that are about none. */
-export function groupsOf(recorded: Recorded, file: ImportFile, preview: PreviewRow[]): Group[] {
+export function groupsOf(
+  recorded: Recorded,
+  file: ImportFile,
+  preview: PreviewRow[],
+  repeats: ImportedMembership[],
+): Group[] {
   const { all, findActor, organisationOf, year: asked } = recorded;
   const { lang, ask } = file;
   const options = asked.choices.map((value) => ({ value, label: { fr: value, en: value } }));
@@ -70,6 +83,7 @@ export function groupsOf(recorded: Recorded, file: ImportFile, preview: PreviewR
     const ofYear = known.filter((one) => one.year === year);
     const counted = withoutDuplicates(ofYear);
     const repeated = repeatedBy(ofYear, entry);
+    if (repeated) repeats.push(asRepeated(repeated, entry));
     if (repeated && !counted.includes(repeated)) {
       preview.push({ line, name: nameOf(repeated), outcome: 'unchanged', detail: describe(repeated, lang) });
       return;

@@ -1,13 +1,24 @@
 // A merge may leave an organisation several memberships in one year. A file imported again still has rows for each.
-import { countedPayments, totalOf } from '../payments/balance.rules.ts';
-import { compared } from '../payments/import.rules.ts';
+import { countedPayments, totalOf, withStanding } from '../payments/balance.rules.ts';
+import { compared, repeatedPayments } from '../payments/import.rules.ts';
 import type { Membership } from '../rules.ts';
-import { type Entry, paymentsOf } from './entries.rules.ts';
+import { type Entry, type ImportedMembership, paymentsOf } from './entries.rules.ts';
+
+function withOwnPayments(row: Membership): Membership {
+  const payments = (row.passedOn ?? row.payments).filter((one) => one.membershipId === row.id);
+  return withStanding({ ...row, payments });
+}
+
+/** The membership with the payments that this row repeats, which undoing an earlier import must leave. */
+export function asRepeated(row: Membership, entry: Entry): ImportedMembership {
+  const own = withOwnPayments(row);
+  const payments = repeatedPayments(own, paymentsOf([entry]), entry.paid === true || entry.isPartPaid);
+  return { ...own, payments, imported: own };
+}
 
 /** Whether these rows give only payments recorded on this very membership, or one row gives its dues and balance. */
 function areRepeatsOf(row: Membership, earlier: readonly Entry[], entry: Entry): boolean {
-  const payments = (row.passedOn ?? row.payments).filter((one) => one.membershipId === row.id);
-  const own = { ...row, payments };
+  const own = withOwnPayments(row);
   const given = paymentsOf([entry]);
   const { fresh, alike } = compared(own, [...paymentsOf(earlier), ...given]);
   if (given.length > 0 && fresh.length + alike.length === 0) return true;

@@ -83,7 +83,7 @@ onPeople('after a merge, a file imported again asks nothing and adds no payment'
   const rows = pairs.flat();
   const nameIn = (row: string) => row.split(';')[0];
   for (const row of rows) await api.done('POST', '/actors', { name: nameIn(row), kind: 'startup' });
-  await applyPreview(team, await preview(rows));
+  const first = await applyPreview(team, await preview(rows));
   for (const names of pairs.map((pair) => pair.map(nameIn)))
     await mergeProfiles(
       team,
@@ -95,4 +95,6 @@ onPeople('after a merge, a file imported again asks nothing and adds no payment'
   assert.deepEqual(await totals(), [5, 1850]);
   await applyPreview(team, await preview([...rows, 'Novelie;40;F;40']));
   assert.deepEqual(await totals(), [6, 1890]);
+  (await team.send(first.form(memberWords.undo))).withStatus(200);
+  assert.deepEqual(await totals(), [6, 1890], 'the later file gave every payment too');
 });
