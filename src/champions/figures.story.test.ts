@@ -43,7 +43,7 @@ async function addFigure(
   value: string,
   mark = 'S',
 ): Promise<void> {
-  const fields = { ...someSource, indicator, period: '2025', value, mark };
+  const fields = { ...someSource, indicator, period: '2025', value, mark, visibility: 'public' };
   const page = await lead.post(`/acteurs/${slug}/chiffres/nouveau`, fields);
   assert.equal(page.status, 200, page.text);
 }

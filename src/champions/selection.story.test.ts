@@ -290,7 +290,7 @@ onPeople(
     const correction = (await lead.get('/acteurs/gamma/faits/gestion')).root.querySelector(
       'a[href*=remplace]',
     );
-    await saveForm(lead, correction?.getAttribute('href') ?? '', { confidential: false });
+    await saveForm(lead, correction?.getAttribute('href') ?? '', { confidential: 'no' });
     assert.match(await frozen(), /Rang ?3.*8 000 000 €/);
   },
 );

@@ -7,7 +7,7 @@ type Fields = Readonly<Record<string, string>>;
 /** Fills in the form of one type of fact, public unless `fields` say otherwise, and answers the page that follows. */
 export async function addFact(lead: Visitor, slug: string, type: string, fields: Fields): Promise<SeenPage> {
   const form = (await lead.get(`/acteurs/${slug}/faits/nouveau?type=${type}`)).form('Enregistrer');
-  return lead.post(form.action, { ...form.fields, confidential: '', ...someSource, ...fields });
+  return lead.post(form.action, { ...form.fields, confidential: 'no', ...someSource, ...fields });
 }
 
 /** Uploads a table of facts, and answers its preview or the refused form. */

@@ -191,7 +191,7 @@ onPeople(
     const [actors, facts] = [await changes('actors'), await changes('facts')];
     assert.deepEqual([actors.excluded, facts.total], [[], 1]);
     await api.done('PATCH', `/actors/${actorId}`, { visibility: 'team' });
-    assert.deepEqual((await changes('actors', actors.asOf)).excluded, [actorId]);
+    assert.deepEqual((await changes('actors', actors.asOf)).removed, [actorId]);
     assert.deepEqual((await changes('facts', facts.asOf)).removed, [fact.id]);
 
     const body = new FormData();

@@ -120,6 +120,7 @@ export const nouns: Phrases = {
   history: ['un ancien historique des modifications', 'old change history'],
   holding: ['une participation', 'a holding'],
   hub: ['un hub', 'a hub'],
+  directory_version: ['une version de l’annuaire', 'a version of the directory'],
   hub_count: ['un décompte des hubs', 'a count of hubs'],
   hub_status: ['le statut d’un hub', 'a hub’s status'],
   identity: ['un compte de connexion extérieur', 'an outside sign-in account'],

@@ -80,6 +80,7 @@ export interface Resource<Item extends ApiRecord = ApiRecord, Filters = object, 
   /** For a resource added after tokens were issued: a limited token reads only what is public of it, and writes nothing. */
   readonly needsFullToken?: true;
   readonly record: z.ZodType<Item>;
+  /** With `visibility=public`, `list` is called as for a visitor, whatever the token. */
   readonly filters: { readonly [Name in keyof Filters]: Filter<Filters[Name]> };
   /** The filters that give records which the list otherwise leaves out, such as `{ archived: true }`. */
   readonly otherLists?: readonly Partial<NoInfer<Filters>>[];

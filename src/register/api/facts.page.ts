@@ -119,11 +119,10 @@ export const factResource: Resource = declareResource<FactRecord, Filters, FactI
       said: { fr: 'Seulement ce que voit le public', en: 'Only what the public sees' },
     },
   },
-  otherLists: [{ visibility: 'public' }],
-  list: async (request, { actor, type, year, visibility }, page) => {
+  list: async (request, { actor, type, year }, page) => {
     const { ctx } = request;
     const territory = found(ctx.territory);
-    const isTeam = visibility !== 'public' && audienceOf(request, territory.id) === 'team';
+    const isTeam = audienceOf(request, territory.id) === 'team';
     const actorId = actor === undefined ? undefined : ((await referredActor(request, actor))?.id ?? '');
     const rows = rowsOf(
       await (isTeam ? companiesWithConfidentialFacts(ctx) : companiesWithPublicFacts(ctx)),

@@ -25,8 +25,8 @@ export const actorWords = {
   stage: { fr: 'Stade de financement, déclaré ou atteint', en: 'Funding stage, declared or reached' },
   siren: { fr: 'Numéro SIREN', en: 'SIREN number' },
   visibility: {
-    fr: 'public : les acteurs de l’annuaire ; team : ceux que seule l’équipe voit. Sans ce filtre, l’équipe reçoit les deux',
-    en: 'public: organisations in the directory; team: those that only the team sees. Without it, the team gets both',
+    fr: 'public : exactement ce que reçoit un visiteur ; team : ceux que seule l’équipe voit. Sans ce filtre, l’équipe reçoit les deux',
+    en: 'public: exactly what a visitor gets; team: those that only the team sees. Without it, the team gets both',
   },
   archived: {
     fr: 'true : les acteurs archivés, pour l’équipe',

@@ -14,7 +14,7 @@ import { holdValues } from '../actors/values.queries.ts';
 import type { Mark } from '../core/actor.rules.ts';
 import { figurePermissions } from '../core/permissions.ts';
 import type { FactContent } from '../figure-data/fact.rules.ts';
-import { allReports, type FactType, isYearly } from '../figure-data/fact.rules.ts';
+import { allReports, type FactReport, type FactType, isYearly } from '../figure-data/fact.rules.ts';
 import { fullSource, type GivenFigureSource } from '../figures/forms.rules.ts';
 import { recordDecided } from '../publishing/choices.actions.ts';
 import { decideNew, hideOtherReports } from '../publishing/figures.actions.ts';
@@ -22,7 +22,14 @@ import { type Asked, aboutFact } from '../publishing/rules.ts';
 import { storeSource } from '../sources/actions.ts';
 import { orTeamSource, type SourceFault, sourceFaults, sourceOf } from '../sources/rules.ts';
 import { factSources, isFactOf, teamFacts, withListedParties } from './facts.queries.ts';
-import { type FactFault, factAsGiven, type GivenFact, readFact, typedIn } from './read-fact.rules.ts';
+import {
+  type FactFault,
+  factAsGiven,
+  type GivenFact,
+  readFact,
+  typedIn,
+  withVisibility,
+} from './read-fact.rules.ts';
 
 export interface NewFact {
   readonly id: string;
@@ -134,12 +141,15 @@ export async function enterFact(
   const known = await factSources(ctx, actor.id);
   const team = found(viewer.acting).organisationName;
   const source = orTeamSource(fullSource(draft.source, known), team, civilDay(at));
-  const read = readFact(draft.type, draft.given, civilDay(at), typedIn(draft.lang));
+  const reports = replaces === null ? [] : allReports(await teamFacts(ctx, draft.slug));
+  const before = reports.find((one) => one.id === replaces);
+  const given = withVisibility(draft.type, draft.given, before);
+  const read = readFact(draft.type, given, civilDay(at), typedIn(draft.lang));
   const faults = [...(read.ok ? [] : read.refusals), ...sourceFaults(source, civilDay(at))];
   if (!read.ok || faults.length > 0) return refuse(...faults);
   const content = await withListedParties(ctx, read.value);
   const id = newId(at);
-  const importId = replaces && (await importOfSameFact(ctx, draft.slug, replaces, content));
+  const importId = before ? importOfSameFact(before, content) : null;
   return runAction<string, EnterRefusal>(ctx, {
     allowed: those(figurePermissions, 'figure.enter'),
     once: draft.once,
@@ -169,14 +179,8 @@ export async function enterFact(
 }
 
 /** A correction that only hides or publishes a fact leaves it to its import, whose next version and undo then find it. */
-async function importOfSameFact(
-  ctx: Ctx,
-  slug: string,
-  id: string,
-  content: FactContent,
-): Promise<string | null> {
-  const before = allReports(await teamFacts(ctx, slug)).find((one) => one.id === id);
-  if (!before || before.confidential === content.confidential) return null;
+function importOfSameFact(before: FactReport, content: FactContent): string | null {
+  if (before.confidential === content.confidential) return null;
   const text = (fact: FactContent): string => JSON.stringify(factAsGiven({ ...fact, confidential: false }));
   return text(before) === text(content) ? (before.importId ?? null) : null;
 }

@@ -17,7 +17,7 @@ import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { figurePermissions } from '../core/permissions.ts';
 import { movedNotice } from '../duplicates/redirect.page.tsx';
 import { noFacts } from '../figure-data/count-once.rules.ts';
-import { allReports, type FactReport, type FactsByType, isAccounts } from '../figure-data/fact.rules.ts';
+import { allReports, type FactReport, type FactsByType } from '../figure-data/fact.rules.ts';
 import { raisedToDate, raisedToDateCode } from '../figure-data/figures.rules.ts';
 import { latestHeadcount } from '../figure-data/latest-headcount.rules.ts';
 import { freshMonths } from '../figure-data/summary.rules.ts';
@@ -42,7 +42,7 @@ import {
 } from './facts.queries.ts';
 import { askedType, factQuestions, formParameter, TypeLinks } from './form.component.tsx';
 import { factDefinitions, factFaultWords, factFormWords, factWords, overviewWords } from './messages.ts';
-import { factAsGiven, givenFact } from './read-fact.rules.ts';
+import { blankFact, factAsGiven, givenFact } from './read-fact.rules.ts';
 import { unpublishedLists } from './visibility.component.ts';
 
 async function actorOf(visit: Visit): Promise<NamedActor> {
@@ -221,7 +221,7 @@ export const factForm: ActScreens = actScreens({
             mark: corrected.mark,
             readOn: corrected.readOn,
           }
-        : { mark: 'S', readOn: civilDay(visit.ctx.now()), confidential: isAccounts(type) ? 'yes' : '' },
+        : { ...blankFact(type), mark: 'S', readOn: civilDay(visit.ctx.now()) },
       hidden: { type, remplace: replaces },
       button: factFormWords.save[lang],
     };

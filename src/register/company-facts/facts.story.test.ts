@@ -5,6 +5,7 @@ import { addFact, importFacts, sendFacts } from '../../../test/harness/fact-step
 import { confirmImport, judgeList, someSource } from '../../../test/harness/import-steps.ts';
 import { mergeProfiles, separateProfile } from '../../../test/harness/merge-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
+import { storedRow } from '../../../test/harness/stored.ts';
 import { tableFaults } from '../../../test/harness/table-schema.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
@@ -130,6 +131,29 @@ Inconnue;2023;1;;;
     assert.match((await lead.submit(stored, 'Annuler tout l’import')).text, /Import annulé/);
     assert.match(await publicText(world), /Aucune donnée/);
     assert.match((await lead.get('/acteurs/alpha/faits/gestion')).text, /Effectif 40 Ancien Confidentiel/);
+  },
+);
+
+onPeople(
+  'a form that does not say who sees a fact publishes no accounts and nothing hidden',
+  async (world) => {
+    const lead = await leadWithCompanies(world);
+    const path = '/acteurs/alpha/faits/nouveau';
+    await lead.post(path, { type: 'turnover', date: '2025', value: '731001' });
+    await lead.post(path, { type: 'round', date: '2025', value: '731002', confidential: 'yes' });
+    const { id } = await storedRow(world, 'register.company_fact', { cents: 73100200n });
+    await lead.post(path, { type: 'round', date: '2025', value: '731003', remplace: String(id) });
+    assert.equal((await lead.post(path, { date: '2024', value: '731004' })).status, 400);
+    const company = world.visitor();
+    const page = await company.get(
+      href(await openLink(company, 'alpha', 'direction@alpha.invalid'), '/faits'),
+    );
+    await company.post(page.path, { type: 'valuation', date: '2025', value: '731005' });
+    assert.partialDeepStrictEqual(await storedRow(world, 'register.company_fact_request', {}), {
+      proposed: { confidential: true },
+    });
+    await storedRow(world, 'register.company_fact', { cents: 73100100n, confidential: true });
+    await storedRow(world, 'register.company_fact', { cents: 73100300n, confidential: true });
   },
 );
 

@@ -113,11 +113,12 @@ const declared = {
     type: 'boolean',
     label: { fr: 'Confidentiel', en: 'Confidential' },
     hint: {
-      fr: 'Cette donnée sert à la sélection des champions, mais n’apparaît dans aucune page ni aucun fichier public.',
-      en: 'This entry is used to select champions, but does not appear on any public page or in any public file.',
+      fr: 'Une donnée confidentielle sert à la sélection des champions, mais n’apparaît dans aucune page ni aucun fichier public.',
+      en: 'A confidential entry is used to select champions, but does not appear on any public page or in any public file.',
     },
     blank: false,
     public: true,
+    apiNote: 'True by default for a turnover or a valuation',
   },
   note: {
     type: 'long',

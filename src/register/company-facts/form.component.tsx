@@ -2,11 +2,12 @@ import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { fieldQuestion } from '#kit/fields/form.ts';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
+import { Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Tabs } from '#kit/ui/page-head.tsx';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { type FactType, factTypes, isYearly, kindsOf, measures } from '../figure-data/fact.rules.ts';
-import { fieldsOfType } from './fields.rules.ts';
+import { factFields, fieldsOfType } from './fields.rules.ts';
 import { factFormWords, factWords, partyLabels } from './messages.ts';
 
 /** A parameter of the address, or the hidden field that carries it when the form is sent. */
@@ -18,7 +19,11 @@ export async function formParameter(visit: Visit, name: string): Promise<string>
 
 export async function askedType(visit: Visit): Promise<FactType> {
   const asked = await formParameter(visit, 'type');
-  return codesOf(factTypes).find((type) => type === asked) ?? 'round';
+  const type = codesOf(factTypes).find((one) => one === asked);
+  // A turnover that was sent without its type must not be stored as a public round.
+  if (type === undefined && visit.request.method === 'POST' && (await visit.form()).text('date') !== '')
+    throw new Stop('BODY_UNREADABLE');
+  return type ?? 'round';
 }
 
 /** Names the current type, and unfolds into links to the form of each type. */
@@ -67,6 +72,12 @@ function partsByType(type: FactType, lang: Lang): Readonly<Record<string, object
       choices: Object.entries(kindsOf(type)).map(([value, name]) => ({ value, label: name[lang] })),
     },
     parties: { label: partyLabels[type]?.[lang] },
+    confidential: {
+      kind: 'radio',
+      label: w.visibility,
+      optional: false,
+      choices: choicesOf({ no: w.public, yes: factFields.confidential.label[lang] }),
+    },
   };
 }
 

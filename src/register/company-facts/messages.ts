@@ -120,6 +120,8 @@ export const overviewWords = {
 } as const;
 
 export const factFormWords = {
+  visibility: { fr: 'Visibilité', en: 'Visibility' },
+  public: { fr: 'Public', en: 'Public' },
   otherType: { fr: 'Changer de type', en: 'Change type' },
   year: { fr: 'Année', en: 'Year' },
   yearHint: { fr: 'L’année de clôture de l’exercice.', en: 'The year in which the financial year ends.' },

@@ -21,6 +21,7 @@ import {
   factKinds,
   factTypes,
   hasParties,
+  isAccounts,
   isYearly,
   isYearTotal,
   kindsOf,
@@ -284,6 +285,20 @@ export function readFact(
   return faults.length > 0 ? refuse(...faults) : ok(content);
 }
 
+/** Unless its author says otherwise, a correction is as confidential as what it replaces, and new accounts are confidential. */
+export function withVisibility(type: FactType, given: GivenFact, replaced?: FactContent): GivenFact {
+  const proposed = (replaced?.confidential ?? isAccounts(type)) ? 'yes' : 'no';
+  return { ...given, confidential: given.confidential || proposed };
+}
+
+/** What the form of a new fact first holds. */
+export function blankFact(type: FactType): GivenFact {
+  return withVisibility(
+    type,
+    givenFact(() => ''),
+  );
+}
+
 /** The texts that `readFact` reads back as the same fact. */
 export function factAsGiven(fact: FactContent): GivenFact {
   const { number } = fact;
@@ -310,7 +325,7 @@ export function factAsGiven(fact: FactContent): GivenFact {
     city: fact.city ?? '',
     until: fact.until ?? '',
     separate: fact.separate ? 'yes' : '',
-    confidential: fact.confidential ? 'yes' : '',
+    confidential: fact.confidential ? 'yes' : 'no',
     note: fact.note ?? '',
   };
 }

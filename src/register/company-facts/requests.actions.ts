@@ -23,7 +23,14 @@ import { findClaim } from '../updates/corrections.queries.ts';
 import { declarationSource, reasonMax } from '../updates/corrections.rules.ts';
 import { factsJson, storeFacts } from './facts.actions.ts';
 import { publicFacts, withListedParties } from './facts.queries.ts';
-import { type FactFaultCode, factAsGiven, type GivenFact, readFact, typedIn } from './read-fact.rules.ts';
+import {
+  type FactFaultCode,
+  factAsGiven,
+  type GivenFact,
+  readFact,
+  typedIn,
+  withVisibility,
+} from './read-fact.rules.ts';
 import { requestWords } from './requests.messages.ts';
 import { type FactRequest, findRequest } from './requests.queries.ts';
 import type { RequestContent } from './requests.rules.ts';
@@ -66,8 +73,8 @@ export function readRequest(
   const disputed = shown.find((one) => one.id === sent.disputes && !one.fromFigures);
   if (disputed === undefined && (sent.disputes !== '' || sent.given === null))
     return refuse({ field: null, code: 'CHANGED_SINCE' });
-  const read =
-    sent.given === null ? ok(null) : readFact(sent.type, sent.given, civilDay(at), typedIn(sent.lang));
+  const given = sent.given && withVisibility(sent.type, sent.given, disputed);
+  const read = given === null ? ok(null) : readFact(sent.type, given, civilDay(at), typedIn(sent.lang));
   const faults: SendRefusal[] = read.ok ? [] : [...read.refusals];
   if (disputed && sent.reason === '') faults.push({ field: 'reason', code: 'REQUIRED' });
   if (sent.reason.length > reasonMax)

@@ -26,7 +26,7 @@ import { publicFacts, teamFacts } from './facts.queries.ts';
 import { factFields } from './fields.rules.ts';
 import { askedType, factQuestions, formParameter, TypeLinks } from './form.component.tsx';
 import { factDefinitions, factFaultWords, factWords, overviewWords } from './messages.ts';
-import { factAsGiven, givenFact } from './read-fact.rules.ts';
+import { blankFact, factAsGiven, givenFact } from './read-fact.rules.ts';
 import { answerFactRequest, sendFactRequest, type TypedRequest } from './requests.actions.ts';
 import { requestFaultWords, requestWords } from './requests.messages.ts';
 import { type FactRequest, findRequest, requestsOfClaim } from './requests.queries.ts';
@@ -134,7 +134,7 @@ const proposal = actScreens({
         </>
       ),
       questions: requestQuestions(type, disputed, lang),
-      values: disputed ? factAsGiven(disputed) : {},
+      values: disputed ? factAsGiven(disputed) : blankFact(type),
       hidden: { type, conteste: disputes },
       button: w.send,
     };

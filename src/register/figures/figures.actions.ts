@@ -125,7 +125,7 @@ export interface FigureDraft extends GivenFigure {
   readonly source: GivenFigureSource;
   /** The figure that this one corrects; empty for a figure beside the others. */
   readonly replaces: string;
-  /** Without it, a correction is as confidential as what it replaces. */
+  /** Without it, a correction is as confidential as what it replaces, and a new amount is confidential. */
   readonly visibility?: FigureVisibility | undefined;
   readonly once: string;
 }
@@ -162,7 +162,8 @@ export async function enterFigure(
       const { mark, readOn } = sourceOf(source);
       const stored = known.find((one) => one.slug === draft.source.known);
       const sourceId = stored?.id ?? (await storeSource(tx, sourceOf(source), at));
-      const confidential = draft.visibility && isKeptConfidential(draft.visibility, indicator);
+      const visibility = draft.visibility ?? (before === null ? 'accounts' : undefined);
+      const confidential = visibility && isKeptConfidential(visibility, indicator);
       const [id, replaces] = [newId(at), before?.id ?? null];
       const publishes = replaces !== null && confidential === false;
       const figure = { ...read.value, id, actorId, replaces, line: null, confidential, publishes };

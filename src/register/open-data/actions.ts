@@ -1,4 +1,5 @@
-import { addPiece } from '#evidence/writes.ts';
+import type { CorrectionRequest } from '#evidence/public.ts';
+import { addPiece, type CorrectionResult, correctRecord } from '#evidence/writes.ts';
 import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
@@ -46,7 +47,7 @@ async function addVersion(
   const last = await lastVersion(ctx);
   const print = printOf(drawn.files);
   if (drawn.actors === 0) return refuse({ field: null, code: 'EMPTY_REGISTER' });
-  if (last?.print === print) return refuse({ field: null, code: 'NOTHING_NEW' });
+  if (last?.print === print && !last.isWithdrawn) return refuse({ field: null, code: 'NOTHING_NEW' });
   const at = ctx.now();
   const id = newId(at);
   const number = (last?.number ?? 0) + 1;
@@ -87,6 +88,14 @@ async function addVersion(
       // Somebody else published at the same moment.
       publication_number: { field: null, code: 'ALREADY_DONE' },
     },
+  });
+}
+
+/** Withdraws a version, or restores it. */
+export function withdrawVersion(ctx: Ctx, request: CorrectionRequest<object>): CorrectionResult {
+  return correctRecord(ctx, request, {
+    allowed: those(publicationPermissions, 'register.publish'),
+    subject: versionSubject(request.record.id),
   });
 }
 

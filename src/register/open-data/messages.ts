@@ -24,6 +24,18 @@ export const versionWords = {
     en: 'No version has been published yet. The team will publish one when the data is ready.',
   },
   version: { fr: (number: number) => `Version ${number}`, en: (number: number) => `Version ${number}` },
+  withdrawnVersion: {
+    fr: (number: number) => `Version ${number} (retirée)`,
+    en: (number: number) => `Version ${number} (withdrawn)`,
+  },
+  withdrawn: {
+    fr: 'Cette version a été retirée. Ses fichiers ne peuvent plus être téléchargés.',
+    en: 'This version has been withdrawn. Its files cannot be downloaded.',
+  },
+  withdrawLead: {
+    fr: 'Ses fichiers ne pourront plus être téléchargés. Son numéro, sa date et ses codes de contrôle restent affichés. Les copies déjà téléchargées ne sont pas rappelées.',
+    en: 'Its files will stop being available. Its number, date and check codes stay on the site. Copies that people have downloaded are not recalled.',
+  },
   publishedOn: { fr: (day: string) => `publiée le ${day}`, en: (day: string) => `published on ${day}` },
   versionColumn: { fr: 'Version', en: 'Version' },
   dateColumn: { fr: 'Publiée le', en: 'Published on' },
@@ -49,8 +61,8 @@ export const versionWords = {
   },
   publishTitle: { fr: 'Publier une version', en: 'Publish a version' },
   publishHint: {
-    fr: 'Les fichiers actuels sont publiés avec un numéro et une date. Une version publiée ne peut pas être retirée : pour la corriger, publiez-en une nouvelle.',
-    en: 'The current files are published with a number and a date. A published version cannot be withdrawn: to correct it, publish a new one.',
+    fr: 'Les fichiers actuels sont publiés avec un numéro et une date. Une version publiée ne change pas : pour la corriger, retirez-la et publiez-en une nouvelle.',
+    en: 'The current files are published with a number and a date. A published version does not change: to correct it, withdraw it and publish a new one.',
   },
   publish: { fr: 'Publier la version du jour', en: 'Publish today’s version' },
   command: { fr: 'Sur le serveur', en: 'On the server' },

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
+import { correctionWords } from '#evidence/corrections/messages.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { TemporaryFile } from '#kit/files/temporary-file.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
@@ -85,6 +86,20 @@ story(
     }
   },
 );
+
+story('a withdrawn version keeps its hashes and serves no file, until it is restored', async (world) => {
+  const [team, visitor] = [await world.enter('mandate/territory-lead'), world.visitor()];
+  const { path } = await publish(world);
+  const hash = sha256(await bytes(world, `${path}/acteurs.csv`));
+  const form = (await team.get(`${path}/retrait`)).form(correctionWords.withdraw);
+  const done = await team.send(form, { reason: 'Prospects publiés par erreur' });
+  (await visitor.get(path)).shows(versionWords.withdrawn, hash, 'Prospects publiés par erreur');
+  for (const name of [...files, 'datapackage.json'])
+    assert.equal((await visitor.get(`${path}/${name}`)).status, 404, name);
+  assert.equal((await publish(world)).path, '/donnees/registre/2');
+  await team.send(done.form(correctionWords.restore), { reason: 'Retirée à tort' });
+  assert.equal(sha256(await bytes(world, `${path}/acteurs.csv`)), hash);
+});
 
 story(
   'an old version stays as it was when the register changes, and the new one says the change',

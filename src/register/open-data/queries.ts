@@ -1,11 +1,11 @@
 import { type RawBuilder, sql } from 'kysely';
-import { type Piece, piecesOf } from '#evidence/public.ts';
+import { isWithdrawn, type Piece, piecesOf } from '#evidence/public.ts';
 import { ownKinds } from '../actors/own-kinds.queries.ts';
 import type { Actor } from '../core/actor.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { ownFields } from '../fields/queries.ts';
 import { actorColumnsWith, type Column } from '../model/export-columns.rules.ts';
-import { type PublishedVersion, versionSubject } from './versions.rules.ts';
+import { type PublishedVersion, versionKind, versionSubject } from './versions.rules.ts';
 
 /** The columns of the territory's public files. */
 export async function actorColumnsOf(ctx: Reader): Promise<readonly Column<Actor>[]> {
@@ -25,7 +25,7 @@ export async function readVersions(
   most: number,
 ): Promise<PublishedVersion[]> {
   const { rows } = await sql<PublishedVersion>`
-    select id, number, published_at as at, actors, relations, print
+    select id, number, published_at as at, actors, relations, print, ${isWithdrawn(versionKind, 'publication.id')} as "isWithdrawn"
     from register.publication where ${condition} and ${owned(ctx)} order by number desc limit ${most}`.execute(
     ctx.db,
   );
@@ -38,6 +38,11 @@ const shownMax = 200;
 /** The published versions, newest first. */
 export function listVersions(ctx: Reader): Promise<PublishedVersion[]> {
   return readVersions(ctx, sql`true`, shownMax);
+}
+
+/** Those whose files can still be downloaded. */
+export async function servedVersions(ctx: Reader): Promise<PublishedVersion[]> {
+  return (await listVersions(ctx)).filter((one) => !one.isWithdrawn);
 }
 
 /** One version with its files in the order of their names, by the number of its address; null when there is none. */

@@ -1,7 +1,7 @@
 import { withEarlyStart } from '#kit/http/early-start.ts';
 import { createQueue } from '#kit/http/in-turn.ts';
 import type { Route } from '#kit/http/route.ts';
-import { at, everybody, those } from '#kit/http/route-line.ts';
+import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { publicationPermissions } from '../core/permissions.ts';
 import {
   fileStarts,
@@ -19,7 +19,13 @@ import {
   showRelationsParquet,
   showRelationsSchema,
 } from './files.page.ts';
-import { downloadVersionFile, publication, showRegisterData, showVersion } from './versions.page.tsx';
+import {
+  downloadVersionFile,
+  publication,
+  showRegisterData,
+  showVersion,
+  versionWithdrawal,
+} from './versions.page.tsx';
 
 const steady = { steady: true } as const;
 /** These read all their rows before they answer. */
@@ -43,6 +49,7 @@ export const openDataRoutes: readonly Route[] = [
   at('GET', '/donnees/registre', everybody(), showRegisterData, steady),
   at('POST', '/donnees/registre', publish, publication.postOn(showRegisterData), { job: true }),
   at('GET', '/donnees/registre/:number', everybody(), showVersion, steady),
+  ...form('/donnees/registre/:number/retrait', publish, versionWithdrawal),
   at('GET', '/donnees/registre/:number/:file', everybody(), downloadVersionFile),
   at('GET', '/acteurs.csv', everybody(), showActorsCsv, steady),
   at('GET', '/acteurs.json', everybody(), actorsJson, { ...steady, job: true }),

@@ -13,8 +13,8 @@ export const publishedWords = {
     en: 'These published documents still name an organisation that you just hid:',
   },
   effect: {
-    fr: 'Un rapport ou une version de l’annuaire ne change pas. Un champion masqué reste nommé dans la liste de son palmarès, mais sa carte quitte la vitrine, ses chiffres sortent des totaux du palmarès et la page publique de son attestation est retirée.',
-    en: 'A report or a version of the directory does not change. A hidden champion is still named in its cohort’s list, but its card leaves the showcase, its figures leave the cohort’s totals and its credential’s public page is removed.',
+    fr: 'Un rapport ou une version de l’annuaire ne change pas, mais vous pouvez le retirer depuis sa page. Un champion masqué reste nommé dans la liste de son palmarès, mais sa carte quitte la vitrine, ses chiffres sortent des totaux du palmarès et la page publique de son attestation est retirée.',
+    en: 'A report or a version of the directory does not change, but you can withdraw it from its page. A hidden champion is still named in its cohort’s list, but its card leaves the showcase, its figures leave the cohort’s totals and its credential’s public page is removed.',
   },
   version: {
     fr: (number: number) => `Version ${number} de l’annuaire`,

@@ -5,7 +5,7 @@ import { sha256 } from '#kit/base/ids.ts';
 import { createCache } from '#kit/cache/cache.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { owned } from '../core/territory.queries.ts';
-import { listVersions } from './queries.ts';
+import { servedVersions } from './queries.ts';
 import { type PublishedVersion, versionSubject } from './versions.rules.ts';
 
 /** By version, the team-only actors that it lists. Its files never change, so it is read again only when those actors do. */
@@ -34,7 +34,7 @@ export async function versionsNaming(ctx: Ctx, slugs: readonly string[]): Promis
   const teamOnly = new Set(rows.map((row) => row.slug));
   const state = sha256([...teamOnly].join());
   const naming: PublishedVersion[] = [];
-  for (const version of await listVersions(ctx)) {
+  for (const version of await servedVersions(ctx)) {
     const listed = await listedTeamOnly.get(version.id, state, () => readListed(ctx, version, teamOnly));
     if (slugs.some((slug) => listed.has(slug))) naming.push(version);
   }

@@ -1,24 +1,26 @@
-import { type Piece, pieceStream } from '#evidence/public.ts';
+import { CorrectionLink, Corrections, correctionScreens } from '#evidence/parts.tsx';
+import { correctionsOn, type Piece, pieceStream } from '#evidence/public.ts';
 import { TotemCommand } from '#kit/api/totem-command.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { ok } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
 import { formatDay } from '#kit/dates/instant.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { wasRefusedWith } from '#kit/forms/page-forms.tsx';
-import { found } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { directorySize } from '../core/listed.queries.ts';
 import { publicationPermissions } from '../core/permissions.ts';
-import { type PublishRefusal, publishRegister } from './actions.ts';
+import { type PublishRefusal, publishRegister, withdrawVersion } from './actions.ts';
 import { versionWords } from './messages.ts';
 import { findVersion, lastVersion, listVersions } from './queries.ts';
 import { drawRegister } from './version-files.page.ts';
-import { openLicence, type PublishedVersion, printOf, versionPath } from './versions.rules.ts';
+import { openLicence, type PublishedVersion, printOf, versionKind, versionPath } from './versions.rules.ts';
 
 /** The versions published, newest first. */
 export function VersionTable({ visit, versions }: { visit: Visit; versions: readonly PublishedVersion[] }) {
@@ -33,7 +35,11 @@ export function VersionTable({ visit, versions }: { visit: Visit; versions: read
       columns={[
         {
           head: w.versionColumn,
-          cell: ({ number }) => <a href={visit.href(versionPath(number))}>{w.version(number)}</a>,
+          cell: ({ number, isWithdrawn }) => (
+            <a href={visit.href(versionPath(number))}>
+              {(isWithdrawn ? w.withdrawnVersion : w.version)(number)}
+            </a>
+          ),
         },
         {
           head: w.dateColumn,
@@ -97,7 +103,7 @@ async function isKnownUnchanged(
   actors: number,
   last: PublishedVersion | undefined,
 ): Promise<boolean> {
-  if (last?.actors !== actors || actors > maxActorsCompared) return false;
+  if (last?.actors !== actors || last.isWithdrawn || actors > maxActorsCompared) return false;
   const drawn = await drawRegister(visit);
   await drawn?.close();
   return drawn !== null && printOf(drawn.files) === last.print;
@@ -168,6 +174,9 @@ export const showVersion: Screen = async (visit) => {
   const { lang } = visit;
   const w = inLang(versionWords, lang);
   const title = w.version(version.number);
+  const path = versionPath(version.number);
+  const corrections = await correctionsOn(visit.ctx, path);
+  const mayWithdraw = may(visit.viewer, publicationPermissions, 'register.publish');
   const heading = `${title}, ${w.publishedOn(formatDay(version.at, lang))}`;
   return page(visit, {
     title: `${title} · ${w.title}`,
@@ -193,24 +202,53 @@ export const showVersion: Screen = async (visit) => {
             <p>{w.NOTHING_NEW}</p>
           </Notice>
         )}
+        {version.isWithdrawn && <Notice kind="warning" text={w.withdrawn} />}
         <p>{w.printHint}</p>
-        <FileTable visit={visit} number={version.number} files={files} />
+        <FileTable visit={visit} version={version} files={files} />
         <p>
           {w.factsHint} <a href={visit.href('/acteurs/faits-entreprises.csv')}>faits-entreprises.csv</a>.
         </p>
         <p>{w.licenceHint}</p>
+        <Corrections visit={visit} corrections={corrections} mayEdit={false} />
+        {mayWithdraw && (
+          <p>
+            <CorrectionLink
+              visit={visit}
+              path={`${path}/retrait`}
+              about={title}
+              label={version.isWithdrawn ? 'restore' : 'withdraw'}
+            />
+          </p>
+        )}
       </>
     ),
   });
 };
 
+export const versionWithdrawal: ActScreens = correctionScreens({
+  load: async ({ ctx, params }) => found(await findVersion(ctx, params['number'])).version,
+  page: ({ lang }, { id, number }) => {
+    const title = { fr: versionWords.version.fr(number), en: versionWords.version.en(number) };
+    return {
+      record: { kind: versionKind, id, title, listedOn: versionPath(number) },
+      lead: versionWords.withdrawLead[lang],
+      crumbs: [
+        { path: '/donnees/registre', label: versionWords.title[lang] },
+        { path: versionPath(number), label: title[lang] },
+      ],
+    };
+  },
+  act: ({ ctx }, _, request) => withdrawVersion(ctx, request),
+  refusals: {},
+});
+
 interface FilesProps {
   readonly visit: Visit;
-  readonly number: number;
+  readonly version: PublishedVersion;
   readonly files: readonly Piece[];
 }
 
-function FileTable({ visit, number, files }: FilesProps) {
+function FileTable({ visit, version, files }: FilesProps) {
   const { lang } = visit;
   const w = inLang(versionWords, lang);
   return (
@@ -221,7 +259,12 @@ function FileTable({ visit, number, files }: FilesProps) {
       columns={[
         {
           head: w.file,
-          cell: (file) => <a href={visit.href(`${versionPath(number)}/${file.filename}`)}>{file.filename}</a>,
+          cell: ({ filename }) =>
+            version.isWithdrawn ? (
+              filename
+            ) : (
+              <a href={visit.href(`${versionPath(version.number)}/${filename}`)}>{filename}</a>
+            ),
         },
         { head: w.size, cell: (file) => w.bytes(formatNumber(file.bytes, lang)) },
         { head: w.print, cell: (file) => <code class="hash">{file.sha256}</code> },
@@ -232,7 +275,8 @@ function FileTable({ visit, number, files }: FilesProps) {
 
 /** GET /donnees/registre/:number/:file: a file of a version, byte for byte as it was published. */
 export const downloadVersionFile: Screen = async (visit) => {
-  const { files } = found(await findVersion(visit.ctx, visit.params['number']));
+  const { version, files } = found(await findVersion(visit.ctx, visit.params['number']));
+  if (version.isWithdrawn) throw new Stop('NOT_FOUND', versionWords.withdrawn);
   const file = found(files.find((one) => one.filename === visit.params['file']));
   const response = found(await pieceStream(visit.ctx, file));
   response.headers.set('access-control-allow-origin', '*');

@@ -9,7 +9,12 @@ export interface PublishedVersion {
   readonly actors: number;
   readonly relations: number;
   readonly print: string;
+  /** Its files are not served. Their hashes still are. */
+  readonly isWithdrawn: boolean;
 }
+
+/** The kind of record under which withdrawals are stored. */
+export const versionKind = 'register/directory_version';
 
 /** The subject of a version’s files, and of its act in the journal. */
 export function versionSubject(id: string): string {

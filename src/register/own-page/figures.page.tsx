@@ -40,6 +40,7 @@ interface FiguresPage {
   readonly disputed: FactReport | undefined;
   readonly type: FactType;
   readonly isGroupHidden: boolean;
+  readonly publishesAccounts: boolean;
 }
 
 async function load(request: Visit): Promise<FiguresPage> {
@@ -57,6 +58,7 @@ async function load(request: Visit): Promise<FiguresPage> {
     disputed,
     type,
     isGroupHidden: hidesGroup(choices, groupOf(type)),
+    publishesAccounts: choices.accounts === 'public',
   };
 }
 
@@ -64,9 +66,10 @@ function pathOf({ company }: CompanyVisit, query: Record<string, string> = {}): 
   return companyPath(company, ownFiguresTab, query);
 }
 
-function suggestedValues({ visit, type, isGroupHidden }: FiguresPage): GivenFact {
+function suggestedValues({ visit, type, isGroupHidden, publishesAccounts }: FiguresPage): GivenFact {
   const date = type === 'headcount' ? civilDay(visit.ctx.now()).slice(0, 4) : '';
-  return { ...givenFact(() => ''), date, confidential: isGroupHidden ? 'yes' : '' };
+  const isHidden = isGroupHidden || (groupOf(type) === 'accounts' && !publishesAccounts);
+  return { ...givenFact(() => ''), date, confidential: isHidden ? 'yes' : 'no' };
 }
 
 const proposalForm: DeclaredForm<FiguresPage> = fieldForm({

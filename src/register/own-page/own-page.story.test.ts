@@ -238,7 +238,7 @@ onPeople(
     await addColleague(manager, { name: 'Sam', email: 'sam@brassik.invalid' });
     const { visitor: member } = await followSignInLink(world, 'sam@brassik.invalid');
     await proposeFigure(company, 'headcount', { value: '731' });
-    const sent = await proposeFigure(company, 'headcount', { value: '732', confidential: true });
+    const sent = await proposeFigure(company, 'headcount', { value: '732', confidential: 'yes' });
     sent.shows('732');
     assert.equal(itemKeys(await team.get(inboxPath)).length, 1);
     (await member.get(ownFigures)).lacks('732', figureWords.cancel);

@@ -131,7 +131,7 @@ onPeople(
     await storedRow(world, 'register.figure_visibility', { figure_id: bracket, confidential: true });
     await type('731004');
     assert.deepEqual(await published(world), ['731003']);
-    await correct(world, a, { number: 731004 }, { confidential: '' });
+    await correct(world, a, { number: 731004 }, { confidential: 'no' });
     await type('731005');
     assert.deepEqual(await published(world), ['731003', '731005']);
   },

@@ -51,7 +51,7 @@ onPeople('a company publishes only what it hid and was shown', async (world) => 
   const page = await manager.get(ownPage);
   page.shows('731 002');
   page.lacks('731 001', 'zqbanker');
-  await addFact(team, slug, 'turnover', { date: '2024', value: '731003', ...secret, confidential: '' });
+  await addFact(team, slug, 'turnover', { date: '2024', value: '731003', ...secret, confidential: 'no' });
   await addFact(team, slug, 'valuation', { date: '2024', value: '731004' });
   const refused = await manager.send(page.form(ownPageWords.save), { accounts: 'public' });
   assert.deepEqual(refused.refusals(publishingRefusals), { _form: 'LIST_CHANGED' });
@@ -86,7 +86,7 @@ onPeople('the team publishes what its page listed, without remarks or private so
   await sendAnswer(a, { turnover: '731003', confidential: ['turnover'] });
   await acceptAnswer(a);
   const { id } = await storedRow(world, 'register.company_fact', { cents: 73100300n });
-  await saveForm(team, `/acteurs/${slug}/faits/nouveau?remplace=${id}`, { confidential: '', date: '2024' });
+  await saveForm(team, `/acteurs/${slug}/faits/nouveau?remplace=${id}`, { confidential: 'no', date: '2024' });
   await addFact(team, slug, 'turnover', { date: '2025', value: '731003' });
   await chooseSelectedFigures(a, 'accounts', 'public');
   assert.deepEqual(await published(world), ['731001', '731002']);

@@ -148,7 +148,8 @@ onPeople(
     const formOf = async (query = '') =>
       (await lead.get(`${path}/nouveau${query}`)).form(figureFormWords.save);
     await lead.send(await formOf(), figure('2023', '7654003'));
-    await lead.post(`${path}/nouveau`, figure('2022', '7654004'));
+    await lead.post(`${path}/nouveau`, figure('2020', '7654009'));
+    await lead.post(`${path}/nouveau`, { ...figure('2022', '7654004'), visibility: 'public' });
     await lead.post(`${path}/nouveau`, { ...figure('2023', '7654005'), replaces: await idOf(765400300) });
     const factForm = (await lead.get('/acteurs/orvalys/faits/nouveau?type=turnover')).form(
       factFormWords.save,
@@ -165,7 +166,7 @@ onPeople(
     await lead.post(`${path}/${await idOf(765400800)}/retrait`, {});
     await lead.post(`${path}/${await idOf(765400100)}/retrait`, {});
     assert.deepEqual(await amountsSeen(visitor), [2]);
-    assert.deepEqual(await amountsSeen(lead), [1, 2, 3, 4, 5, 6, 7, 8]);
+    assert.deepEqual(await amountsSeen(lead), [1, 2, 3, 4, 5, 6, 7, 8, 9]);
 
     await save(lead, [(await rowsOf(lead))[0], { website: 'neuf.example' }]);
     const other = await territoryLead(world, 'Ailleurs', 'lead@ailleurs.example');

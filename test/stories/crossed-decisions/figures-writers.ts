@@ -168,7 +168,7 @@ export const writers: Record<string, Move<Undo>> = {
     isOffered: isListed,
     play: async (life) => {
       const { team, company, measure } = life;
-      await proposeFigure(company, measure, { date: dateOf(life), value: life.next(), confidential: false });
+      await proposeFigure(company, measure, { date: dateOf(life), value: life.next(), confidential: 'no' });
       const decided = await decide(team, await openItem(team, 'chiffres'), 'accept');
       return async () => {
         await undoDecision(life.team, decided);

@@ -143,7 +143,11 @@ export const moves = {
         kind === 'round' ? company.world.ctx.now().getFullYear() : surveyYear,
       );
       const isSecret = pick('public', 'public', 'confidential') === 'confidential';
-      const answers = { date: String(figure.year), value: figure.text, confidential: isSecret };
+      const answers = {
+        date: String(figure.year),
+        value: figure.text,
+        confidential: isSecret ? 'yes' : 'no',
+      };
       const sent = await proposeFigure(company, kind, {
         ...answers,
         ...(kind === 'round' && { separate: true }),

@@ -295,6 +295,7 @@ story(
     );
     const [shown] = await visitor.all(`/actors?sector=${sector}`);
     assert.deepEqual([followed in shown.columns, note in shown.columns], [true, false]);
+    assert.deepEqual(await api.all('/actors?visibility=public'), await new ApiClient(world).all('/actors'));
     const keys = async (client: ApiClient) => (await client.all('/columns')).map((one) => one.key);
     assert.deepEqual([(await keys(api)).includes(note), (await keys(visitor)).includes(note)], [true, false]);
 

@@ -4,6 +4,7 @@ import { apiFault, Problem } from '#kit/api/problem.ts';
 import type { ApiRecord, ApiRequest, Filter, Resource } from '#kit/api/resource.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import type { Scope } from '#kit/context/scope.ts';
+import { nobody } from '#kit/context/viewer.ts';
 import { namesTag } from '#kit/http/entity-tags.ts';
 import { recordsChangedAfter } from '#people/tokens/versions.queries.ts';
 import {
@@ -113,10 +114,12 @@ export async function answerList(call: Call): Promise<Answer> {
     throw new Problem('BAD_PARAMETERS', { errors: [apiFault('cursor', 'BAD_CURSOR', call.lang)] });
   const territory = resource.byTerritory ? await territoryOf(call) : undefined;
   const page = { after, limit: Number(limit ?? pageLimits.usual) };
+  const reader =
+    filters['visibility'] === 'public' ? { ...call, viewer: nobody, hasLimitedToken: false } : call;
   const { items, total, last, changes }: ListPage =
     territory === null
       ? { items: [], total: 0, last: null }
-      : await readPage(resource, readRequest(call, territory), filters, page);
+      : await readPage(resource, readRequest(reader, territory), filters, page);
   if (last === null)
     return { status: 200, headers: {}, body: JSON.stringify({ items, total, next: null, ...changes }) };
   const query = new URLSearchParams(url.searchParams);

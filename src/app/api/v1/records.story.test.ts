@@ -22,6 +22,21 @@ onPeople('a yearly figure sent twice is stored once, unless another came between
   assert.equal((await api.all('/facts')).length, 3);
 });
 
+onPeople('accounts are confidential unless the program says otherwise', async (world) => {
+  const { api, actorId, visitor } = await withActor(world);
+  const posted = (type: string, date: string, more = {}) =>
+    api.done('POST', '/facts', { actorId, type, date, amountCents: 90_000_000, ...more });
+  for (const type of ['turnover', 'net_turnover', 'valuation'])
+    assert.equal((await posted(type, '2025')).confidential, true, type);
+  assert.deepEqual(await visitor.all('/facts'), []);
+  const { id } = await posted('turnover', '2024', { confidential: false });
+  await api.done('PATCH', `/facts/${id}`, { amountCents: 91_000_000 });
+  await posted('round', '2023');
+  const shown = await visitor.all('/facts');
+  assert.deepEqual(shown.map((one) => one.date).sort(), ['2023', '2024']);
+  assert.deepEqual(await api.all('/facts?visibility=public'), shown);
+});
+
 onPeople('a SIREN may be typed with spaces, and a clash names that field', async (world) => {
   const { api } = await withActor(world);
   const first = await api.done('POST', '/actors', { name: 'Boréal', kind: 'sme', siren: '732 829 320' });

@@ -11,7 +11,7 @@ import { selectionLists } from '../../company-facts/visibility.component.ts';
 import { figuresLeftHidden } from '../../company-facts/visibility.rules.ts';
 import type { StoredActor } from '../../fields/field.rules.ts';
 import { figureVisibilityWords } from '../../figures/messages.ts';
-import { listVersions } from '../../open-data/queries.ts';
+import { servedVersions } from '../../open-data/queries.ts';
 import { publishingRefusals, publishingWords } from '../../publishing/messages.ts';
 import { storedFigures } from '../../publishing/queries.ts';
 import { figureGroups, type StoredFigure } from '../../publishing/rules.ts';
@@ -53,7 +53,7 @@ function questionsOf(figures: readonly StoredFigure[], lang: Lang): Question[] {
 async function publishedNote({ ctx, lang }: Visit, figures: readonly StoredFigure[]): Promise<Question> {
   const w = inLang(selectedFigureWords, lang);
   const exported = figures.filter((one) => one.code !== null && one.hiddenBy === null);
-  const numbers = (await listVersions(ctx))
+  const numbers = (await servedVersions(ctx))
     .filter(({ at }) => exported.some((one) => one.enteredAt <= at))
     .map((one) => one.number);
   const label = numbers.length > 0 ? `${w.reports} ${w.versions(numbers.join(', '))}` : w.reports;
