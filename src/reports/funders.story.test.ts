@@ -69,8 +69,6 @@ onPeople('the team orders its headline figures, and is asked before anything is 
   assert.equal((await reader.get(published)).status, 404);
   (await askToPublish(lead, await edit({ internal: 'no' }))).lacks(publishWords.internal);
 
-  // The posts of an earlier release: the draft keeps its choices, and is published at once.
-  await lead.post(`${draft}/modifier`, { year: '2026', 'show-companies': 'yes', 'show-members': 'yes' });
   await lead.post(draft, { seen: (await lead.get(draft)).form(w.publish).fields.seen });
   const report = await reader.get(published);
   assert.deepEqual(reportHeadlines(report), [label('members'), label('companies')]);

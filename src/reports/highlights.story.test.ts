@@ -64,13 +64,6 @@ onPeople('the team adds, corrects and removes highlights and photographs', async
     { title: { fr: 'Export', en: 'Export' }, photo: null },
   ]);
 
-  // The post of an earlier release.
-  await lead.post(`${draft}/modifier`, { year: '2026' });
-  assert.partialDeepStrictEqual(await settingsOf(world), {
-    highlights: first.highlights,
-    cover: first.cover,
-  });
-
   const sound = await photo('maroon');
   const heavy = await sharp({ create: { width: 3700, height: 3700, channels: 3, background: 'red' } })
     .png({ compressionLevel: 0 })

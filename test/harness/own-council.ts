@@ -15,6 +15,17 @@ export async function accepted(
   return page;
 }
 
+/** Publishes acts under one author. A first post is refused, and its page says which chair the form is about. */
+export async function publishActs(
+  clerk: Visitor,
+  path: string,
+  author: string,
+  capacity: string,
+): Promise<SeenPage> {
+  const chair = (await clerk.post(path, {})).root.querySelector('[name=chair]')?.getAttribute('value') ?? '';
+  return accepted(clerk, path, { chair, author, capacity });
+}
+
 /** Gives this secretariat's organisation a real assembly with these members, the first of whom presides. */
 export async function seatAssembly(
   clerk: Visitor,

@@ -72,10 +72,14 @@ test('an item: what is blank is null, a subject is read from its address', async
   });
 });
 
-test('the agenda form keeps what it does not send, and refuses posts that the kind cannot fill', async () => {
+test('the agenda form refuses posts that the kind cannot fill', async () => {
   const stored = { kind: 'election_bureau', post: 'Vice-président', posts: 4, nature: null } as const;
   const saved = async (fields: Record<string, string>, profile: ProfileName = 'common') => {
-    const done = draftKindOf(await answersOf(itemForm, { ...item, ...fields }), stored, profile);
+    const done = draftKindOf(
+      await answersOf(itemForm, { ...item, post: stored.post, posts: '4', ...fields }),
+      stored,
+      profile,
+    );
     return done.ok ? done.value : done.refusals.map((one) => one.code);
   };
   assert.deepEqual(await saved({}), stored);

@@ -36,15 +36,15 @@ export interface ItemTyped {
   readonly titleFr: string;
   readonly titleEn: string | null;
   readonly kind?: ItemKind | undefined;
-  readonly post?: string | null | undefined;
+  readonly post: string | null;
   /** Null if it is no number. It is checked only for an election or an appointment: the form hides it otherwise. */
-  readonly posts?: number | null | undefined;
+  readonly posts: number | null;
   readonly object: string;
   readonly rapporteur: string | null;
   readonly subject: string | null;
   readonly matterCode: string | null;
-  readonly nature?: (typeof itemNatures)[number] | null | undefined;
-  readonly budgetSentOn?: string | null | undefined;
+  readonly nature: (typeof itemNatures)[number] | null;
+  readonly budgetSentOn: string | null;
   /** The first version of the note of a new item. */
   readonly note?: string | null;
 }
@@ -105,13 +105,11 @@ export function draftKindOf(
 ): Result<DraftKind, DraftFault> {
   const asked = typed.kind ?? stored.kind ?? 'deliberation';
   const kind = asked === 'initial_budget' ? 'deliberation' : asked;
-  const kept = typed.nature === undefined ? (stored.nature ?? null) : typed.nature;
-  const nature = asked === 'initial_budget' ? asked : kept;
+  const nature = asked === 'initial_budget' ? asked : typed.nature;
   if (nature !== null && kind !== 'deliberation')
     return refuse({ field: 'nature', code: 'DELIBERATION_ONLY' });
   if (!fillsPosts(kind)) return ok({ kind, nature, post: null, posts: 1 });
-  const post = typed.post === undefined ? (stored.post ?? null) : typed.post;
-  const posts = typed.posts === undefined ? (stored.posts ?? 1) : typed.posts;
+  const { post, posts } = typed;
   const fault = postsFault(kind, posts, profile);
   const faults: DraftFault[] = fault ? [{ field: 'posts', code: fault }] : [];
   if (post !== null && post.length > postLengthMax) faults.unshift({ field: 'post', code: 'TOO_LONG' });

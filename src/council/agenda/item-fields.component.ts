@@ -36,14 +36,12 @@ const kindFields: Required<FormFields<Pick<ItemTyped, 'kind' | 'post' | 'posts'>
     .map((text) => text.replace(/\s+/g, ' '), String)
     .askedAs(ask.text(w.post, { hint: w.postHint, max: postLengthMax }))
     .optional()
-    .ifAbsent(undefined)
     .shownWhen('kind', kindsWithPosts),
   posts: ask
     .integer(w.posts, { hint: w.postsHint })
     .asText()
     .map((text) => (/^\d{1,3}$/.test(text) ? Number(text) : null), String)
     .or(1)
-    .ifAbsent(undefined)
     .shownWhen('kind', kindsWithPosts),
 };
 
@@ -59,13 +57,11 @@ function natureFields(
       .codes({ default: 'NATURE_UNKNOWN' })
       .askedAs(ask.choice(w.nature, names, { among, hint: w.natureHint, prompt: w.natureNone }))
       .optional()
-      .ifAbsent(undefined)
       .askedIf(profile !== 'association'),
     budgetSentOn: ask
       .day(w.budgetSentOn, { hint: w.budgetSentOnHint })
       .check((day) => day < '1990' && 'DAY_INVALID')
       .optional()
-      .ifAbsent(undefined)
       .shownWhen('nature', ['initial_budget'])
       .askedIf(profile !== 'association'),
   };

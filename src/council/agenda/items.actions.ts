@@ -30,7 +30,7 @@ export function saveDraftItem(
   const data = (item: string) => ({ item });
   return changeDraft<string>(ctx, viewer, { ...given, event, data }, async (tx, draft, at) => {
     const db = tx.withTables<ConvocationTables>();
-    const { titleFr, titleEn, object, rapporteur, subject, matterCode, nature, budgetSentOn } = given.item;
+    const { titleFr, titleEn, object, rapporteur, subject, matterCode, budgetSentOn } = given.item;
     const stored = draft.items.find((one) => one.id === given.itemId);
     const kind = draftKindOf(given.item, stored ?? {}, draft.assembly.profile);
     if (!kind.ok) return kind;
@@ -46,7 +46,7 @@ export function saveDraftItem(
       subject,
       matter_code: matterCode,
       ...kind.value,
-      ...((nature !== undefined || budgetSentOn) && { budget_sent_on: budgetSentOn ?? null }),
+      budget_sent_on: budgetSentOn,
     };
     if (given.itemId === null) {
       const id = newId(at);

@@ -62,20 +62,20 @@ export function planFields(kinds: readonly NoticeType[], dayHint: string): FormF
   });
 }
 
-function addressField(label: Said, hint: Said): FormField<string | null | undefined> {
+function addressField(label: Said, hint: Said, isAsked: boolean): FormField<string | null | undefined> {
   return ask
     .text(label, { hint, max: addressLengthMax })
     .parse(publicAddress, 'ADDRESS_INVALID', String)
     .codes({ default: 'ADDRESS_INVALID' })
-    .ifBlank(null)
-    .ifAbsent(undefined);
+    .ifBlank(isAsked ? null : undefined)
+    .askedIf(isAsked);
 }
 
 /** The page asks for one of the two addresses. */
 export function broadcastFields(asked: keyof BroadcastTyped): FormField<BroadcastTyped> {
   const { live, liveHint, recordingField, recordingHint } = videoWords;
   return ask.group<BroadcastTyped>({
-    live: addressField(live, liveHint).askedIf(asked === 'live'),
-    recording: addressField(recordingField, recordingHint).askedIf(asked === 'recording'),
+    live: addressField(live, liveHint, asked === 'live'),
+    recording: addressField(recordingField, recordingHint, asked === 'recording'),
   });
 }

@@ -3,7 +3,7 @@ import { unzipSync } from 'fflate';
 import { clerkCouncil, memberName } from '../../../test/harness/clerk-council.ts';
 import { arrive } from '../../../test/harness/convocation-steps.ts';
 import { names, nominating, round, votes } from '../../../test/harness/nominations.ts';
-import { accepted, laterOn } from '../../../test/harness/own-council.ts';
+import { accepted, laterOn, publishActs } from '../../../test/harness/own-council.ts';
 import { playedSitting } from '../../../test/harness/played-sitting.ts';
 import { signIn } from '../../../test/harness/real-assembly.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
@@ -143,7 +143,7 @@ onPeople('a published extract stays, and a corrected one is issued beside it', a
   const { clerk, base, slug, vote, saves, refuses } = await heldSitting(world);
   const act = `/conseil/deliberations/${slug(2)}`;
   const citizen = world.visitor();
-  await accepted(clerk, `${act}/publicite/publication`, { author: 'A. Fictif', capacity: 'président' });
+  await publishActs(clerk, `${act}/publicite/publication`, 'A. Fictif', 'président');
   const original = await bytes(citizen, `${act}/extrait.pdf`);
 
   await accepted(clerk, `${act}/numero`, { number: 'DEL_12', matterCode: '7.5', matterRank: '0' });
@@ -181,7 +181,7 @@ onPeople(
     await vote(50, {});
     const [second, third] = [2, 3].map((rank) => `/conseil/deliberations/${slug(rank)}`);
     for (const act of [second, third])
-      await accepted(clerk, `${act}/publicite/publication`, { author: 'A. Fictif', capacity: 'président' });
+      await publishActs(clerk, `${act}/publicite/publication`, 'A. Fictif', 'président');
     const original = await bytes(clerk, `${third}/extrait.pdf`);
     const fields = { number: '2026-003', matterCode: '7.5', matterRank: '0' };
     assert.equal((await clerk.post(`${second}/numero`, { ...fields, keepPublished: 'yes' })).status, 422);

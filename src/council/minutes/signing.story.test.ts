@@ -3,7 +3,7 @@ import { sha256 } from '#kit/base/ids.ts';
 import { clerkCouncil, memberName } from '../../../test/harness/clerk-council.ts';
 import { addItem, convene, draftSitting } from '../../../test/harness/convocation-steps.ts';
 import { correct } from '../../../test/harness/corrections.ts';
-import { accepted, laterOn } from '../../../test/harness/own-council.ts';
+import { accepted, laterOn, publishActs } from '../../../test/harness/own-council.ts';
 import { storedRow, storedRows } from '../../../test/harness/stored.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { filled } from '../../../test/harness/wording.ts';
@@ -162,7 +162,7 @@ onPeople('from the close of a sitting to signed minutes, which then keep their b
   await settle(night);
   await checkDocuments(night);
   const act = `/conseil/deliberations/${base.split('/').at(-1)}-point-1`;
-  await accepted(clerk, `${act}/publicite/publication`, { author: memberName(1), capacity: 'président' });
+  await publishActs(clerk, `${act}/publicite/publication`, memberName(1), 'président');
   await approveAndSign(night);
 
   const files = [`${base}/proces-verbal.pdf`, `${base}/proces-verbal.rtf`, `${act}/extrait.pdf`];

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { clerkCouncil } from '../../../test/harness/clerk-council.ts';
-import { accepted } from '../../../test/harness/own-council.ts';
+import { accepted, publishActs } from '../../../test/harness/own-council.ts';
 import { Life, type Move, offeredValues, sampleLives, turns } from '../../../test/harness/random-life.ts';
 import { storedRows } from '../../../test/harness/stored.ts';
 import { linksOn } from '../../../test/harness/ways-forward.ts';
@@ -179,6 +179,6 @@ onPeople('the task of a rejected draft ends with its publication', async (world)
   const task = `/conseil/deliberations/${base.split('/').at(-1)}-point-1/publicite`;
   const isAsked = async () => linksOn(await clerk.get('/mon-espace')).includes(task);
   assert.equal(await isAsked(), true);
-  await accepted(clerk, `${task}/publication`, { author: 'A. Fictif', capacity: 'président' });
+  await publishActs(clerk, `${task}/publication`, 'A. Fictif', 'président');
   assert.equal(await isAsked(), false);
 });

@@ -35,7 +35,7 @@ export interface AuthoredAct extends Author {
 /** Printed in French on both extracts, and right for a woman or a man. */
 export const replacementCapacity = 'présidence de séance';
 
-/** The page sends the key of its first group in this field. A program that does not send it is asked nothing new. */
+/** The page sends the key of its first group in this field. */
 export const chairField = 'chair';
 
 /** One group for each chair, the president's first. The first group has the fields `author` and `capacity`. */
@@ -73,13 +73,6 @@ export function amendmentField({ act, details }: ActToPublish): string {
 export function withAuthor(one: ActToPublish, author: Author): AuthoredAct {
   const textVersion = amendmentsToCheck(one).length > 0 ? (one.details?.text?.version ?? 0) : null;
   return { act: one.act, ...author, textVersion };
-}
-
-/** A program names one author for all the acts. Where that person withdrew, the item's chair is named instead. */
-export function withSingleAuthor(one: ActToPublish, given: Author): AuthoredAct {
-  const chair = hasWithdrawn(given.author, one) ? one.details?.chair?.name : null;
-  const author = chair ? { author: chair, capacity: replacementCapacity } : given;
-  return { act: one.act, ...author, textVersion: null };
 }
 
 export function hasWithdrawn(author: string, { details }: ActToPublish): boolean {

@@ -106,12 +106,8 @@ onPeople('a president who withdrew and was not replaced is neither suggested nor
   extract.shows('Affaire 1').lacks(`Présidence ${president.name}`, `Présidence de séance ${president.name}`);
 });
 
-onPeople('a program’s post is asked nothing new, and does not name a member who withdrew', async (world) => {
-  const sitting = await heldSitting(world, 2);
-  const { clerk, base, slugs } = sitting;
-  const earlier = { name: 'A. Fictif', capacity: 'directeur' };
-  const first = `/conseil/deliberations/${slugs[0]}/publicite/publication`;
-  await accepted(clerk, first, { author: earlier.name, capacity: earlier.capacity });
-  await accepted(clerk, `${base}/extraits`, { author: president.name, capacity: president.capacity });
-  assert.deepEqual(await authors(world, sitting), [earlier, replacement, president]);
+onPeople('a post that does not say which chair it saw publishes nothing', async (world) => {
+  const { clerk, base } = await heldSitting(world, 2);
+  const refused = await clerk.post(`${base}/extraits`, { author: 'A. Fictif', capacity: 'directeur' });
+  assert.deepEqual(refused.refusals(refusals), { _form: 'CHAIRS_CHANGED' });
 });

@@ -23,7 +23,6 @@ import {
   hasWithdrawn,
   replacementCapacity,
   withAuthor,
-  withSingleAuthor,
 } from './authors.rules.ts';
 import type { ExtractDetails } from './extract.rules.ts';
 import { deadlineWords, extractWords } from './messages.ts';
@@ -31,8 +30,7 @@ import { preparingWords } from './register.messages.ts';
 import { textPath } from './text.rules.ts';
 
 export interface PublicationAnswers {
-  /** Null for a program, which sends only the first author. */
-  readonly chair: string | null;
+  readonly chair: string;
   readonly amendments: unknown;
   /** One for each of `authorGroups`. */
   readonly authors: readonly (Author | null)[];
@@ -45,25 +43,20 @@ export function publicationFields(
 ): FormField<PublicationAnswers> {
   const groups = authorGroups(acts);
   const key = groups[0]?.key;
-  const fromPage = key === undefined ? [] : [key];
   return ask
     .group<PublicationAnswers>({
       chair: ask
         .hidden()
         .check((sent) => key !== undefined && sent !== key && { field: null, code: 'CHAIRS_CHANGED' })
-        .ifAbsent(null)
         .named(chairField),
-      amendments: ask.each(acts, (one) => amendmentCheck(visit, one)).onlyWith(chairField, fromPage),
-      authors: ask.each(groups, (group, index) =>
-        authorField(visit.lang, group, groups.length > 1).onlyWith(
-          chairField,
-          index === 0 ? ['', ...fromPage] : fromPage,
-        ),
+      amendments: ask.each(acts, (one) => amendmentCheck(visit, one)).onlyWith(chairField, [key ?? '']),
+      authors: ask.each(groups, (group) =>
+        authorField(visit.lang, group, groups.length > 1).onlyWith(chairField, [key ?? '']),
       ),
     })
-    .check(({ chair, authors }) =>
+    .check(({ authors }) =>
       groups.flatMap((group, index) => {
-        const author = chair === null ? undefined : authors[index]?.author;
+        const author = authors[index]?.author;
         const left = author && group.acts.find((one) => hasWithdrawn(author, one));
         return left
           ? [{ field: group.authorField, code: 'AUTHOR_WITHDREW', text: `${left.details?.item.rank}` }]
@@ -86,15 +79,12 @@ export function publicationContent(acts: readonly ActToPublish[]): {
 }
 
 /** Each act with its author, in the order given. */
-export function authoredActs(
-  acts: readonly ActToPublish[],
-  { chair, authors }: PublicationAnswers,
-): AuthoredAct[] {
+export function authoredActs(acts: readonly ActToPublish[], { authors }: PublicationAnswers): AuthoredAct[] {
   const groups = authorGroups(acts);
   return acts.map((one) => {
-    const index = chair === null ? 0 : groups.findIndex((group) => group.acts.includes(one));
+    const index = groups.findIndex((group) => group.acts.includes(one));
     const author = present(authors[index], 'the form reads the author of each group');
-    return chair === null ? withSingleAuthor(one, author) : withAuthor(one, author);
+    return withAuthor(one, author);
   });
 }
 

@@ -37,8 +37,6 @@ function organisationFields(known: readonly KnownApplicant[]): FormField<Invited
       existing: ask
         .choice<string>(w.existing, labels, { kind: 'picker', hint: w.existingHint, prompt: w.noExisting })
         .or('')
-        // A program written before this field existed does not send it, and gets a new organisation.
-        .ifAbsent('new')
         .askedIf(known.length > 0),
     })
     .resolve<InvitedApplicant['organisation']>((typed) => {

@@ -30,7 +30,7 @@ interface Asking {
   readonly organisationId: string;
   /** Without it, the call's questionnaire is left out. */
   readonly filling: Filling | null;
-  /** For a correction: a post without the identity, the track, the instrument or the amount keeps these. */
+  /** The request that is being corrected. */
   readonly filed?: Request;
 }
 
@@ -38,8 +38,6 @@ interface Asking {
 export function requestField({ rules }: Call, asking: Asking): FormField<Request> {
   const { lang, today, filling, filed } = asking;
   const w = inLang(callWords, lang);
-  const orFiled = <Value>(field: FormField<Value>, held: (request: Request) => Value): FormField<Value> =>
-    filed ? field.ifAbsent(held(filed)) : field;
   const ceiling = deMinimisOn(today);
   const ranks = [...rules.tracks.keys()];
   const track = ask.one(w.track, ranks, (rank) => ({
@@ -49,21 +47,17 @@ export function requestField({ rules }: Call, asking: Asking): FormField<Request
   const instrument = ask.choice(fundingWords.instrument, instrumentNames, { among: rules.instruments });
   const hint = worded(callWords.deMinimisHint, { ...ceiling, day: ceiling.since }, lang);
   const who = {
-    identity: orFiled(identityField(rules, asking), ({ siret, country, registration }) => ({
-      siret,
-      country,
-      registration,
-    })),
+    identity: identityField(rules, asking),
     beneficiary: ask.text(w.legalName, { max: 140, mayOverrun: true }),
     territory: ask.text(fundingWords.territory, { hint: w.territoryHint, max: 100, mayOverrun: true }),
   };
   const what = {
     title: ask.text(w.title),
     description: ask.long(w.description, { max: 5000, mayOverrun: true }),
-    track: orFiled(track, (one) => one.track),
-    instrument: orFiled(instrument, (one) => one.instrument),
+    track,
+    instrument,
     costCents: ask.amount(w.cost, { hint: w.inEuros }).named('cost'),
-    askedCents: orFiled(ask.amount(w.asked, { hint: w.inEuros }).named('asked'), (one) => one.askedCents),
+    askedCents: ask.amount(w.asked, { hint: w.inEuros }).named('asked'),
   };
   const answers = ask.each(rules.checklist, (label, rank) =>
     ask.long(label, { max: 5000, mayOverrun: true }).named(`answer${rank}`),
@@ -78,7 +72,7 @@ export function requestField({ rules }: Call, asking: Asking): FormField<Request
       ...ask.section(fundingWords.project, what, { kind: 'group' }),
       ...ask.section(w.checklist, { answers }, { kind: 'group', hint: w.answerHint }),
       deMinimisCents,
-      linkedSirens: orFiled(linkedSirensField(rules), (one) => one.linkedSirens ?? null),
+      linkedSirens: linkedSirensField(rules),
       replies,
     })
     .check(({ askedCents, track: rank }) => outsideTrack(askedCents, rules.tracks[rank], lang))

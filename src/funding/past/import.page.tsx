@@ -32,10 +32,7 @@ import { pastWords, undoRefusals } from './messages.ts';
 import { planAwards } from './plan.actions.ts';
 import { type ImportSource, type Move, type PlannedAward, storedWords, sumOf } from './rules.ts';
 
-const yearlyField = ask
-  .day(applicationWords.yearlyReportOn, { hint: pastWords.yearlyHint })
-  .optional()
-  .ifAbsent(undefined);
+const yearlyField = ask.day(applicationWords.yearlyReportOn, { hint: pastWords.yearlyHint }).optional();
 
 /** /financements/enveloppes/:slug/imports */
 export const awardsImport: StoredImportSpec<Envelope, ImportSource, PlannedAward, ImportEvent> = {
@@ -66,7 +63,7 @@ export const awardsImport: StoredImportSpec<Envelope, ImportSource, PlannedAward
     );
     if (!read.ok) return read;
     const { yearlyReportOn } = read.value;
-    return ok({ envelopeId, ...(yearlyReportOn !== undefined && { followUp: { yearlyReportOn } }) });
+    return ok({ envelopeId, followUp: { yearlyReportOn } });
   },
   owns: (envelope, source) => source.envelopeId === envelope.id,
   target: () => awardsTarget,

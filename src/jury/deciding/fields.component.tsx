@@ -95,7 +95,7 @@ export function rowFields(lang: Lang, row: Row, limit: Limit | null, rowCount: n
       .choice(about(w.decision), choiceNamesFor(limit), { prompt: row.choice === null && w.undecided })
       .codes({ default: 'UNSETTLED' })
       .ifBlank(null)
-      .ifAbsent(undefined)
+      .ifSent()
       .named(rowField('choice', id)),
     cents: amountField(about(w.amount), 0)
       .ifBlank(null)

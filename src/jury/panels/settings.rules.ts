@@ -3,7 +3,6 @@ import { plainWords } from '#kit/base/text.ts';
 import type { RuleFault } from '#kit/fields/form-field.ts';
 import { type Criterion, gridText, type ReadyCriterion } from '../model/grid.rules.ts';
 import { criteriaOf, type Panel } from '../model/jury.rules.ts';
-import { type ScoreScale, shareOf } from '../reviews/scale.rules.ts';
 
 export type Settings = Pick<Panel, 'grid' | 'readers' | 'dueOn'>;
 
@@ -91,19 +90,12 @@ export function passMarkFaults({
   });
 }
 
-type MarkOf = (typed: TypedMark, stored: number | undefined) => { passMark?: number };
-
-/** A stored mark that the post lacks follows a change of scale, as scores do. */
-function marksOn({ min, max }: ScoreScale, former: ScoreScale | undefined): MarkOf {
-  return (typed, stored) => {
-    if (typed !== undefined) return typed === null ? {} : { passMark: typed };
-    if (stored === undefined || !former) return {};
-    return { passMark: Number((min + shareOf(stored, former) * (max - min)).toFixed(2)) };
-  };
+function markOf(passMark: TypedMark): { passMark?: number } {
+  return passMark === null || passMark === undefined ? {} : { passMark };
 }
 
 /** A criterion keeps its key, and so its scores, when its name or its row is the same. A key is never given to another. */
-function withKeys(rows: readonly CriterionRow[], before: readonly Criterion[], markOf: MarkOf): Criterion[] {
+function withKeys(rows: readonly CriterionRow[], before: readonly Criterion[]): Criterion[] {
   const byName = new Map(before.toReversed().map((one) => [comparable(one.name), one.key]));
   const named = new Set(rows.flatMap((one) => byName.get(comparable(one.name)) ?? []));
   const shown = before.filter((one) => !one.isRemoved);
@@ -111,8 +103,7 @@ function withKeys(rows: readonly CriterionRow[], before: readonly Criterion[], m
   const criteria = rows.map(({ rank, name, weight, guidance, passMark }): Criterion => {
     const onRow = shown[rank - 1]?.key;
     const key = byName.get(comparable(name)) ?? (onRow && !named.has(onRow) ? onRow : `C${++count}`);
-    const mark = markOf(passMark, shown.find((one) => one.key === key)?.passMark);
-    return { name, weight: weightOf(weight) ?? 1, guidance, key, isRemoved: false, ...mark };
+    return { name, weight: weightOf(weight) ?? 1, guidance, key, isRemoved: false, ...markOf(passMark) };
   });
   const removed = before.filter(({ key }) => !criteria.some((one) => one.key === key));
   return [...criteria, ...removed.map((one) => ({ ...one, isRemoved: true }))];
@@ -122,10 +113,9 @@ export function settingsOf(typed: TypedSettings, before: Settings | null): Setti
   const { scaleMin: min, scaleMax: max, readers, dueOn } = typed;
   const rows = typed.criteria.filter((row) => row.name !== '');
   const scale = { min, max, step: 1 };
-  const markOf = marksOn(scale, before?.grid.scale);
-  const criteria = withKeys(rows, before?.grid.criteria ?? [], markOf);
+  const criteria = withKeys(rows, before?.grid.criteria ?? []);
   const mustExceed = typed.passRule ? typed.passRule === 'exceed' : before?.grid.mustExceed;
-  const marks = { ...markOf(typed.passMark, before?.grid.passMark), ...(mustExceed && { mustExceed }) };
+  const marks = { ...markOf(typed.passMark), ...(mustExceed && { mustExceed }) };
   const isPublic = typed.publicGrid ? typed.publicGrid === 'shown' : before?.grid.isPublic;
   return { grid: { criteria, scale, ...marks, ...(isPublic && { isPublic }) }, readers, dueOn };
 }

@@ -17,7 +17,7 @@ function criteriaField(most: number): FormField<readonly CriterionRow[]> {
     rank: ask.rank(),
     name: ask.text(w.criterionName, { max: 120 }).ifBlank(''),
     weight: ask.number(w.weight).optional().asText(),
-    passMark: ask.number(w.criterionPassMark).optional().ifAbsent(undefined),
+    passMark: ask.number(w.criterionPassMark).optional(),
     guidance: ask.text(w.guidance, { max: 500 }).or(''),
   };
   return ask.rows(w.criterion, row, { more: w.addCriterion, most });
@@ -37,7 +37,7 @@ export function settingsField(before: Settings | null): FormField<TypedSettings>
           .integer(w.scaleMin, { max: 1 })
           .askedAs(ask.choice(w.scaleMin, { '0': '0', '1': '1' }, { prompt: false, width: 'short' })),
         scaleMax: ask.integer(w.scaleMax, { min: 1, max: 100 }),
-        passMark: ask.number(w.passMark, { hint: w.passMarkHint }).optional().ifAbsent(undefined),
+        passMark: ask.number(w.passMark, { hint: w.passMarkHint }).optional(),
         passRule: ask
           .choice(w.passRule, { reach: w.reach, exceed: w.exceed }, { prompt: false })
           .ifBlank(undefined),

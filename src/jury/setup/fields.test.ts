@@ -31,16 +31,15 @@ test('every fault of the settings comes at once, under its posted name', async (
   });
 });
 
-test('pass marks are on the scale, and a post without them keeps them', async () => {
+test('pass marks are on the scale, and a blank removes them', async () => {
   const name = { 'criterion-1-name': 'Impact' };
   const marks = { ...name, passMark: '2,5', passRule: 'exceed', 'criterion-1-passMark': '2' };
   const stored = settingsOf((await read(marks)).value, null);
   const gridAfter = async (answers) => settingsOf((await read(answers, stored)).value, stored).grid;
-  assert.deepEqual(await gridAfter(name), stored.grid);
-  assert.partialDeepStrictEqual(await gridAfter({ ...name, scaleMax: '20' }), {
-    passMark: 10,
+  assert.partialDeepStrictEqual(stored.grid, {
+    passMark: 2.5,
     mustExceed: true,
-    criteria: [{ passMark: 8 }],
+    criteria: [{ passMark: 2 }],
   });
   assert.doesNotMatch(
     JSON.stringify(await gridAfter({ ...name, passMark: '', 'criterion-1-passMark': '' })),

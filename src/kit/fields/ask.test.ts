@@ -20,7 +20,7 @@ const fields = ask
     seats: ask.integer('Places', { min: 1 }).when('size', ['large']),
     extras: ask.choices('Options', sizes).or([]),
     isPublic: ask.tick('Public'),
-    rate: ask.share('Taux').ifAbsent(5000),
+    rate: ask.share('Taux').ifBlank(5000),
     lines: ask.rows('Ligne', { name: ask.text('Nom'), cents: ask.amount('Montant') }, { more: 'Ajouter' }),
     source: ask.source(),
   })
@@ -80,12 +80,11 @@ test('every fault comes at once, and a rule is skipped only if it reads a refuse
   ]);
 });
 
-test('a hidden question is not read, and a later field may be absent but not blank', async () => {
-  const { rate: _, ...released } = posted;
-  assert.partialDeepStrictEqual(await read({ ...released, size: 'small', seats: 'x' }), {
+test('a hidden question is not read, and one that is left out gives its fallback', async () => {
+  const { rate: _, ...others } = posted;
+  assert.partialDeepStrictEqual(await read({ ...others, size: 'small', seats: 'x' }), {
     value: { seats: null, rate: 5000 },
   });
-  assert.deepEqual(await faultsOf({ rate: '' }), ['rate REQUIRED']);
 });
 
 test('a look-up gives its value or its own fault, and a field that is not shown is still read', async () => {
@@ -153,7 +152,7 @@ test('a date that can be read two ways is refused in English, and a stored one i
   assert.deepEqual(await readIn('en', asked, `due=${saved.due}`), ok({ due: '2026-04-03' }));
 });
 
-test('a released form keeps what it accepts, whatever its page asks', async () => {
+test('a field may accept other answers than its page asks for', async () => {
   const asked = ask.group({
     size: ask.choice('Taille', sizes).asText(),
     extras: ask.choices('Options', sizes).asText().askedIf(false),

@@ -137,12 +137,12 @@ export class FormField<Value> {
     return new FormField({ ...parts, read });
   }
 
-  /** For a field added after a release: a post that lacks it gives `fallback`, although the page asks for it. */
-  ifAbsent<const Absent>(fallback: Absent): FormField<Value | Absent> {
+  /** Undefined if the post lacks it, where a blank would erase something: for a row that may be newer than the page, or a part of a long form. */
+  ifSent(): FormField<Value | undefined> {
     const { parts } = this;
-    return new FormField<Value | Absent>({
+    return new FormField<Value | undefined>({
       ...parts,
-      read: (name, reading) => (isSent(parts, name, reading) ? parts.read(name, reading) : fallback),
+      read: (name, reading) => (isSent(parts, name, reading) ? parts.read(name, reading) : undefined),
       texts: (name, value, lang) => textsOf(parts, name, value, lang),
     });
   }

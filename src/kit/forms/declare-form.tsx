@@ -28,7 +28,6 @@ import { idempotencyKey } from './idempotency-key.tsx';
 import { type FilesByField, keepPictures, keptPicture, takeSecret } from './kept-pictures.ts';
 import type { Mails } from './mailed.ts';
 import { formWords } from './messages.ts';
-import { withNewerFields } from './older-posts/newer-fields.ts';
 import { withRefusedForm } from './page-forms.tsx';
 import { fieldsOf, type Question } from './questions.tsx';
 import { ambiguousAnswers, typedTexts, withStandardDates } from './typed-answers.ts';
@@ -294,7 +293,7 @@ async function answer<Thing, Done>(
   const current = { ...submission, thing };
   const spec = declaration.form(visit, thing);
   const fields = fieldsOf(spec.questions, lang);
-  const form = withStandardDates(withNewerFields(spec, posted, lang), fields, lang);
+  const form = withStandardDates(posted, fields, lang);
   if (files.length === 0 && holdsText(form, fields)) noteTypedTexts(visit);
   const merged = edit && !edit.followsOwnEdit && mergedWithSaved(spec, form, version, lang);
   if (merged) return drawAgain(current, spec, merged, 409);

@@ -46,8 +46,6 @@ export interface FormContent {
   readonly values?: FormValues | undefined;
   /** The stored record that the form edits. If it changes before the form is sent, the person is told and nothing is lost. */
   readonly saved?: FormValues | undefined;
-  /** The fields that the form gained after a release, grouped as they came. A post that has none of a group leaves it as stored. */
-  readonly newerFields?: readonly (readonly string[])[] | undefined;
   /** Sent back with the answers. With the path, it tells the forms of a page's rows apart. */
   readonly hidden?: Readonly<Record<string, string>> | undefined;
 }

@@ -9,7 +9,6 @@ import { asTexts, type Button, buttonsOf, type FormSpec } from './form-spec.ts';
 import { versionField, versionOf } from './form-version.ts';
 import { IdempotencyKey } from './idempotency-key.tsx';
 import { MailNote } from './mail-note.tsx';
-import { boxesField, newerBoxes } from './older-posts/newer-fields.ts';
 import { formsOfPage } from './page-forms.tsx';
 import { Asked, fieldsOf, type Question } from './questions.tsx';
 
@@ -35,9 +34,7 @@ export function FormView({ visit, declaration, spec, upload, autosave }: Props):
   const saved = spec.saved && asTexts(spec.saved);
   const state: FormState = returned ?? { values: { ...asTexts(spec.values), ...saved }, faults: [] };
   const fields = fieldsOf(questions, lang);
-  const boxes = newerBoxes(spec, lang);
-  const shownBoxes = boxes.length > 0 ? { [boxesField]: boxes.join(' ') } : {};
-  const names = [...fields.map((one) => one.name), ...Object.keys(shownBoxes)];
+  const names = fields.map((one) => one.name);
   const version = saved && { [versionField]: state.values[versionField] ?? versionOf(names, saved) };
   const isUnsaved = returned !== null && differs(fields, returned.values, saved ?? asTexts(spec.values));
   const asking = { lang, state, prefix, conditions: conditionsOf(questions) };
@@ -63,7 +60,7 @@ export function FormView({ visit, declaration, spec, upload, autosave }: Props):
       )}
       {/* A refused form gets a new key, since the refusal may be that its key was used. */}
       <IdempotencyKey visit={visit} state={state.faults.length > 0 ? undefined : state} typingId={typingId} />
-      {Object.entries({ ...version, ...shownBoxes, ...spec.hidden }).map(([name, value]) => (
+      {Object.entries({ ...version, ...spec.hidden }).map(([name, value]) => (
         <input key={name} type="hidden" name={name} value={value} />
       ))}
       {typeof intro === 'string' ? <p>{intro}</p> : intro}

@@ -28,7 +28,6 @@ const pitchMax = 300;
 interface Edited {
   readonly candidature: Candidature;
   readonly draft: AnnouncementDraft;
-  readonly isStored: boolean;
   readonly figures: readonly AnnouncedFigure[];
 }
 
@@ -57,7 +56,6 @@ async function load(visit: Visit): Promise<Edited> {
   return {
     candidature,
     draft,
-    isStored: Boolean(stored),
     figures: await publishableFigures(visit.ctx, candidature),
   };
 }
@@ -114,7 +112,7 @@ export const announcementForm: ActScreens = fieldScreens({
   load,
   files: photoLimits,
   fields,
-  page: ({ lang }, { candidature, isStored, draft: { pitch, why, picture, ...choices } }) => {
+  page: ({ lang }, { candidature, draft: { pitch, why, picture, ...choices } }) => {
     const { announce, editLead, showPreview } = inLang(w, lang);
     const alt = picture?.alt;
     return {
@@ -132,7 +130,6 @@ export const announcementForm: ActScreens = fieldScreens({
         altEn: alt?.en === alt?.fr ? '' : alt?.en,
         credit: picture?.credit,
       },
-      newerFields: isStored ? [['takesPersonal']] : [],
       button: showPreview,
     };
   },

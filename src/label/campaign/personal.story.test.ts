@@ -55,15 +55,6 @@ onPeople('people support in their own name, and are counted once and never named
     ['1', '2'],
   );
 
-  // Release 0.8 had no box for personal support.
-  const editing = `${dossier}/dossier/annonce/modification`;
-  const shown = async () => (await lead.get(editing)).form(campaignWords.showPreview).fields;
-  const { takesPersonal: _, _boxes, ...older } = await shown();
-  const body = new FormData();
-  for (const [name, value] of Object.entries({ ...older, hashtag: 'Autre' })) body.set(name, value);
-  await lead.navigate(editing, body);
-  assert.partialDeepStrictEqual(await shown(), { hashtag: '#Autre', takesPersonal: 'yes' });
-
   await lead.send(
     (await previewAnnouncement(lead, dossier, { takesPersonal: false })).form(campaignWords.publish),
   );

@@ -165,12 +165,12 @@ export function requestForm(tableOf: TableLoader): ActScreens {
   const languages = { fr: letterWords.langFr, en: letterWords.langEn };
   return fieldScreens({
     load: (visit) => load(visit, tableOf),
-    fields: ({ site }: Visit) => ({
+    fields: ({ site, lang }: Visit) => ({
       message: messageField.askedIf(site.mail !== 'none'),
       model: modelField,
       lang: ask
         .choice(letterWords.lang, languages, { width: 'medium', prompt: false })
-        .ifAbsent('fr')
+        .ifBlank(lang)
         .askedIf(site.mail !== 'none'),
       seen: ask.hidden(),
     }),

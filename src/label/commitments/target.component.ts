@@ -9,10 +9,7 @@ import { targetWords as w } from './target.messages.ts';
 type Named = Omit<Target, 'value'>;
 
 /** The value that a commitment promises. A post without these fields gives undefined. `saved` is offered even if its call dropped it. */
-export function targetField(
-  indicators: readonly CallIndicator[],
-  saved?: Target,
-): FormField<Target | null | undefined> {
+export function targetField(indicators: readonly CallIndicator[], saved?: Target): FormField<Target | null> {
   const inDirectory = (code: keyof typeof directoryIndicators): Named => ({
     indicator: directoryPrefix + code,
     name: directoryIndicators[code],
@@ -55,6 +52,5 @@ export function targetField(
         return refuse({ field: named === null ? 'named' : 'value', code: 'REQUIRED' });
       },
       (target) => ({ named: target, value: target?.value ?? null }),
-    )
-    .ifAbsent(undefined);
+    );
 }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { unzipSync } from 'fflate';
 import { clerkCouncil, memberName } from '../../../test/harness/clerk-council.ts';
 import { writeAnswer } from '../../../test/harness/dossier-steps.ts';
-import { accepted } from '../../../test/harness/own-council.ts';
+import { accepted, publishActs } from '../../../test/harness/own-council.ts';
 import { pdfText } from '../../../test/harness/pdf-text.ts';
 import { outbox, storedRow } from '../../../test/harness/stored.ts';
 import { filled } from '../../../test/harness/wording.ts';
@@ -48,7 +48,7 @@ onPeople('an application to an outside call warns of its vote, then files the ex
   for (const step of ['ouverture', 'points/1/ouverture']) await accepted(clerk, `${base}/${step}`);
   await accepted(clerk, `${base}/points/1/vote`, { mode: 'ordinary', proclaim: 'yes' });
   await accepted(clerk, `${base}/levee`);
-  await accepted(clerk, `${base}/extraits`, { author: 'A. Fictif', capacity: 'directeur' });
+  await publishActs(clerk, `${base}/extraits`, 'A. Fictif', 'directeur');
   (await lead.get(`${dossier}/dossier/deliberations`)).shows(outsideVoteWords.recorded, 'Affaire 1');
 
   const filing = (await lead.get(`${dossier}/externe/depot`)).lacks(voteWarningWords.title);

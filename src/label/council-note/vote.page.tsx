@@ -54,7 +54,11 @@ export const settlingForm: DeclaredForm<Voted> = fieldForm({
       ask
         .amount(w.votedAmount[lang](pledge.wording.fr), { min: 0 })
         .optional()
-        .ifAbsent(pledge.amountCents)
+        .ifSent()
+        .map(
+          (cents) => (cents === undefined ? pledge.amountCents : cents),
+          (cents) => cents,
+        )
         .named(`amount-${postedKey(pledge, unconfirmed).slice(0, 12)}`)
         .askedIf(rowOf(pledge).kind !== 'result'),
     ),

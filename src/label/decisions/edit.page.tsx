@@ -113,7 +113,6 @@ export const decisionDraft = actScreens<Writing, string, unknown>({
       intro: start && !draft && reasonWords.fromOpinion[lang],
       hidden: { seen: String(text?.version ?? 0) },
       saved: isGone ? undefined : stored,
-      newerFields: draft ? [[`side-${overallKey}`, `reason-${overallKey}`]] : [],
       questions: [
         outcome,
         ...labelFieldOf(candidature, asked).parts.questions('', lang),

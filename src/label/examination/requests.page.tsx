@@ -33,7 +33,7 @@ export const newRequest = fieldForm({
       clock: ask
         .choice(w.clock, { continue: w.continue, reset: w.reset }, { prompt: false })
         .codes({ default: 'CLOCK_REQUIRED' })
-        .ifAbsent('continue')
+        .ifBlank('continue')
         .askedIf(file.state === 'filed'),
     };
   },

@@ -149,7 +149,7 @@ export const updateForm = fieldForm({
     return Object.fromEntries(
       replaced.map((one) => [
         followField(one),
-        ask.choice(question[lang](one.was, one.now), { no, yes }, look).ifAbsent('no'),
+        ask.choice(question[lang](one.was, one.now), { no, yes }, look).ifBlank('no'),
       ]),
     );
   },

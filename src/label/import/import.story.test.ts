@@ -26,7 +26,7 @@ import {
 import { labelCall, publishLabelCall } from '../../../test/harness/label-call-steps.ts';
 import { fileDraft, threeLabels } from '../../../test/harness/label-round.ts';
 import { order } from '../../../test/harness/network-site.ts';
-import { accepted } from '../../../test/harness/own-council.ts';
+import { accepted, publishActs } from '../../../test/harness/own-council.ts';
 import { attachFile } from '../../../test/harness/piece-steps.ts';
 import { outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { uploadLetter } from '../../../test/harness/support-steps.ts';
@@ -393,7 +393,7 @@ atOffice(
     await accepted(clerk, `${base}/levee`, {});
     const lead = await home.enter('mandate/armor-lead');
     (await lead.get(`${dossier}/dossier/pieces`)).shows(pieceWords.awaitsExtract);
-    await accepted(clerk, `${base}/extraits`, { author: 'A. Fictif', capacity: 'directeur' });
+    await publishActs(clerk, `${base}/extraits`, 'A. Fictif', 'directeur');
     (await lead.get(`${dossier}/dossier/pieces`)).shows(pieceWords.publishedExtract);
 
     const zip = await lead.download(`${dossier}/dossier.zip`);

@@ -66,7 +66,7 @@ const promiseField: FormField<LetterPromise | null> = ask
         prompt: false,
       })
       .codes({ default: 'PROMISE_UNKNOWN' })
-      .ifAbsent('none')
+      .ifBlank('none')
       .named('promise'),
     wording: ask.text(w.promiseWording, { max: 1000 }).ifBlank('').named('promise_wording'),
     amountCents: amountField(w.promiseAmount, w.promiseAmountHint).named('promise_amount'),

@@ -31,12 +31,9 @@ export function aimField(call: CallContent, lang: Lang, saved?: TypedAim): FormF
           prompt: w.noVariant,
         })
         .asText()
-        .ifAbsent(null)
+        .ifBlank(variants.length > 1 ? '' : null)
         .askedIf(variants.length > 1),
-      territory: ask
-        .long(w.territory, { hint: [...hints].join(' ') || w.territoryHint, lines: 2 })
-        .asText()
-        .ifAbsent(null),
+      territory: ask.long(w.territory, { hint: [...hints].join(' ') || w.territoryHint, lines: 2 }).asText(),
     })
     .check((typed) => (!saved || changesAim(typed, saved)) && aimFaults(typed, call, lang));
 }

@@ -39,8 +39,8 @@ export const summaryMax = 8_000;
 
 export type Aim = Pick<Opening, 'variant' | 'territories' | 'abroad'>;
 
-/** As they were typed. Null for a field that was not sent. */
-export type TypedAim = Readonly<Record<'variant' | 'territory', string | null>>;
+/** As they were typed. The variant is null where the call leaves no choice. */
+export type TypedAim = { readonly variant: string | null; readonly territory: string };
 
 /** What is asked for and where: the variant says how the place is read. */
 export function readAim(typed: TypedAim, { variants }: CallContent): Result<Aim, OpeningFault> {
@@ -49,10 +49,10 @@ export function readAim(typed: TypedAim, { variants }: CallContent): Result<Aim,
   const variant = chosen?.key ?? null;
   const field = 'territory';
   if (chosen?.abroad) {
-    const abroad = readPlaceAbroad(typed.territory ?? '');
+    const abroad = readPlaceAbroad(typed.territory);
     return abroad ? ok({ variant, territories: [], abroad }) : refuse({ field, code: 'CITY_REQUIRED' });
   }
-  const read = readTerritories(typed.territory ?? '');
+  const read = readTerritories(typed.territory);
   if (!read.ok)
     return refuse(...read.refusals.map((territory) => ({ field, code: 'TERRITORY_UNKNOWN', territory })));
   if (read.value.length === 0) return refuse({ field, code: 'TERRITORY_REQUIRED' });
@@ -65,7 +65,6 @@ export function checkedAim(typed: TypedAim, call: CallContent): Aim {
   return present(read.ok ? read.value : null, 'the form checks the aim');
 }
 
-/** A program written before the aim could be corrected sends neither field. */
 export function changesAim(typed: TypedAim, saved: TypedAim): boolean {
   return (['variant', 'territory'] as const).some(
     (name) => typed[name] !== null && typed[name].replaceAll('\r', '') !== saved[name],

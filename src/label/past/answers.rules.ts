@@ -19,7 +19,7 @@ export interface IdentityAnswers {
   readonly carrier: string;
   readonly departments: readonly string[];
   /** Undefined in a post that lacks the field, which keeps the city abroad. */
-  readonly place: LabelPlace | undefined;
+  readonly place: LabelPlace;
   readonly about: Said;
 }
 

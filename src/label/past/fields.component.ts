@@ -64,8 +64,7 @@ export function identityFields(
         'PLACE_UNKNOWN',
         ({ abroad }) => (abroad ? placeSaid(abroad, 'fr') : ''),
       )
-      .or(noPlace)
-      .ifAbsent(undefined),
+      .or(noPlace),
     about: ask.said(w.about, { max: 2000 }).or({ fr: '', en: '' }),
   };
 }
@@ -97,7 +96,7 @@ function rowsOf<F extends FieldOrFields>(label: Said, row: F): FormField<readonl
 const detailFields = ask.section(
   w.details,
   {
-    labelKind: ask.text(importWords.kind, { max: 256 }).optional().ifAbsent(undefined),
+    labelKind: ask.text(importWords.kind, { max: 256 }).optional(),
     outsideCall: ask.tick(w.outsideCall),
     thematic: ask.tick(w.thematic),
     dateWords: optionalSaid(w.dateWords),

@@ -53,7 +53,7 @@ export const editorInvitation = fieldForm({
         { kind: 'radio' },
       )
       .named('access')
-      .ifAbsent('territory_editor' as const),
+      .ifBlank('territory_writer' as const),
   },
   form: (visit) => ({
     path: teamPath(visit),
@@ -115,7 +115,7 @@ export const readerInvitation = fieldForm({
         },
       )
       .codes({ default: 'DAYS_UNKNOWN' })
-      .ifAbsent(14),
+      .ifBlank(14),
   }),
   form: (visit) => ({
     path: teamPath(visit),

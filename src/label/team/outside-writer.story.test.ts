@@ -18,36 +18,36 @@ const file = `/candidatures/${slug}`;
 const team = `${file}/dossier/equipe`;
 const email = 'wanda@example.org';
 
-story(
-  'the proposed access leads a writer to the dossier, and a post without it gives the whole workspace',
-  async (world) => {
-    const lead = await world.enter('mandate/territory-lead');
-    const writer = await outsideWriter(world, lead, file, email);
-    const home = await writer.get('/mon-espace');
-    for (const part of ['main', '.shell-menu'])
-      assert.ok(home.root.querySelector(`${part} a[href="${file}/dossier"]`), part);
-    const links = new Set<string>();
-    for (const path of ['', '/lecture', '/questions/projet', '/verification', '/pieces'])
-      for (const link of (await writer.get(`${file}/dossier${path}`)).root.querySelectorAll(
-        'main a[href^="/candidatures"]',
-      ))
-        links.add(link.getAttribute('href') ?? '');
-    for (const link of links) assert.equal((await writer.raw(link)).status, 200, link);
-    assert.equal((await writer.raw('/territoire/contacts')).status, 403);
+story('the proposed access leads a writer to the dossier, and so does a post without it', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const writer = await outsideWriter(world, lead, file, email);
+  const home = await writer.get('/mon-espace');
+  for (const part of ['main', '.shell-menu'])
+    assert.ok(home.root.querySelector(`${part} a[href="${file}/dossier"]`), part);
+  const links = new Set<string>();
+  for (const path of ['', '/lecture', '/questions/projet', '/verification', '/pieces'])
+    for (const link of (await writer.get(`${file}/dossier${path}`)).root.querySelectorAll(
+      'main a[href^="/candidatures"]',
+    ))
+      links.add(link.getAttribute('href') ?? '');
+  for (const link of links) assert.equal((await writer.raw(link)).status, 200, link);
+  assert.equal((await writer.raw('/territoire/contacts')).status, 403);
 
-    assert.equal((await (await apiAs(world, email)).get('/contacts')).status, 403);
+  assert.equal((await (await apiAs(world, email)).get('/contacts')).status, 403);
 
-    const colleague = { name: 'Collègue (fictif)', email: 'collegue@example.org' };
-    await lead.post(team, { ...colleague, act: 'invite', once: 'a-released-post' });
-    assert.equal((await (await signIn(world, colleague.email)).raw('/territoire/contacts')).status, 200);
-    const narrowed = await lead.send((await lead.get(team)).form(teamWords.invite), colleague);
-    assert.deepEqual(narrowed.refusals(teamRefusals), { email: 'HAS_WIDER_ACCESS' });
+  const colleague = { name: 'Collègue (fictif)', email: 'collegue@example.org' };
+  await lead.post(team, { ...colleague, act: 'invite', access: 'territory_editor' });
+  assert.equal((await (await signIn(world, colleague.email)).raw('/territoire/contacts')).status, 200);
+  const narrowed = await lead.send((await lead.get(team)).form(teamWords.invite), colleague);
+  assert.deepEqual(narrowed.refusals(teamRefusals), { email: 'HAS_WIDER_ACCESS' });
 
-    const { id } = await storedRow(world, 'people.mandate', { role: 'territory_writer' });
-    await lead.post(team, { act: 'end', mandate: String(id) });
-    assert.equal((await writer.raw(`${file}/dossier`)).status, 404);
-  },
-);
+  const { id } = await storedRow(world, 'people.mandate', { role: 'territory_writer' });
+  await lead.post(team, { act: 'end', mandate: String(id) });
+  assert.equal((await writer.raw(`${file}/dossier`)).status, 404);
+
+  await lead.post(team, { name: 'Autre (fictif)', email: 'autre@example.org', act: 'invite' });
+  assert.equal((await (await signIn(world, 'autre@example.org')).raw('/territoire/contacts')).status, 403);
+});
 
 story('on every route but the dossier’s, a writer is answered as somebody without a role', async (world) => {
   const lead = await world.enter('mandate/territory-lead');

@@ -125,7 +125,7 @@ function callFields(visit: Visit, prizes: Prizes, edited?: PlaceCall): FormField
       places: ask.integer(w.places, { min: 1, max: placesMax }),
       opensOn: ask.day(w.opensOn),
       closesOn: ask.day(w.closesOn, { hint: w.closesHint }),
-      closesAt: ask.hour(closingWords.hour, { hint: closingWords.hourHint }).optional().ifAbsent(undefined),
+      closesAt: ask.hour(closingWords.hour, { hint: closingWords.hourHint }).optional(),
       allowsPast: pastClosingField(visit),
       allowsFounders: foundersField,
       text: ask.said(w.text, { hint: w.textHint, lines: 8, markdown: true, max: 20_000 }),

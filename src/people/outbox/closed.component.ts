@@ -13,13 +13,12 @@ import { closedWords } from './mailing.messages.ts';
 
 const namesShown = 20;
 
-/** A post of an earlier release lacks it, and includes them as it did. */
 export function closedField(names: readonly string[], lang: Lang): FormField<'skip' | 'include'> {
   const hint = names.slice(0, namesShown).join(', ') + (names.length > namesShown ? '…' : '');
   const choices = { skip: closedWords.skip, include: closedWords.include };
   return ask
     .choice(closedWords.question[lang](names.length), choices, { kind: 'radio', hint })
-    .ifAbsent('include')
+    .ifBlank('skip')
     .askedIf(names.length > 0)
     .named('closed');
 }

@@ -28,7 +28,7 @@ export const accessReviewForm: ActScreens = fieldScreens({
             kind: 'radio',
             hint: w[row.role],
           })
-          .ifAbsent('later')
+          .ifBlank('later')
           .named(`role-${row.mandateId}`),
       ),
     };

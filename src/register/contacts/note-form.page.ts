@@ -58,9 +58,8 @@ export function ownerField(team: readonly Colleague[]): FormField<string | null>
 
 interface NoteValues {
   readonly body: string;
-  /** Undefined in a post that predates follow-ups, which leaves the stored one as it is. */
-  readonly dueOn: string | null | undefined;
-  readonly owner: string | null | undefined;
+  readonly dueOn: string | null;
+  readonly owner: string | null;
   readonly isDone: boolean;
   readonly notedOn: string;
   readonly contact: string | null;
@@ -75,8 +74,8 @@ export function noteFields(_: Visit, { note, contacts, team }: NoteOnActor): For
   const names = Object.fromEntries(contacts.map((one) => [one.id, contactName(one)]));
   const fields = ask.group<NoteValues>({
     body: ask.long(contactWords.body, { max: noteLengthMax }),
-    dueOn: ask.day(contactWords.dueOn).optional().ifAbsent(undefined),
-    owner: ownerField(team).ifAbsent(undefined),
+    dueOn: ask.day(contactWords.dueOn).optional(),
+    owner: ownerField(team),
     isDone: ask.tick(contactWords.isDone).named('done').askedIf(Boolean(note?.dueOn)),
     ...ask.section(
       contactWords.noteOptions,
@@ -113,11 +112,10 @@ export function submitNote(
   { values, once }: Submitted<NoteAnswers>,
 ): Promise<Result<string | SavedRecord, Refusal>> {
   if (!values.note) return deleteRows(ctx, 'note', [found(note).id], once);
-  const { body, notedOn, contact, dueOn, owner, isDone } = values.note;
-  const ownerId = owner === undefined ? (note?.ownerId ?? null) : owner;
+  const { body, notedOn, contact, dueOn, owner: ownerId, isDone } = values.note;
   const doneOn = isDone ? (note?.doneOn ?? civilDay(ctx.now())) : null;
   const followUp = dueOn ? { dueOn, ownerId, doneOn } : { dueOn: null, ownerId: null, doneOn: null };
   const mandateId = found(viewer.acting).id;
   const written = { id: note?.id ?? null, actorId: actor.id, body, notedOn, contactId: contact, mandateId };
-  return saveNote(ctx, dueOn === undefined ? written : { ...written, followUp }, once);
+  return saveNote(ctx, { ...written, followUp }, once);
 }

@@ -54,7 +54,7 @@ function jobsBox(
   const label = localJobs ? `${actor.name} (${localJobs.year})` : actor.name;
   const total = headcount ? countingWords.totalStaff[lang](headcountText(headcount, lang)) : undefined;
   const hint = hidesStaff ? countingWords.staysHidden[lang] : total;
-  return ask.integer(label, { hint, max: 1_000_000 }).optional().ifAbsent(undefined);
+  return ask.integer(label, { hint, max: 1_000_000 }).optional().ifSent();
 }
 
 function townQuestion({ codes }: CountedPerimeter): FormField<string | null> {
@@ -96,10 +96,7 @@ function fieldsFor(
     jobs: ask.group<Answers['jobs']>(
       Object.fromEntries(boxed.map((row) => [boxName(row), jobsBox(row, lang)])),
     ),
-    year: ask
-      .year(w.year, { max: thisYear })
-      .ifAbsent(thisYear)
-      .askedIf(boxed.length > 0),
+    year: boxed.length > 0 ? ask.year(w.year, { max: thisYear }) : ask.fixed(thisYear),
   };
   const counting = ask.one<Answers['counting']>(
     countingLabel,

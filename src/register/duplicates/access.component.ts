@@ -13,14 +13,14 @@ import type { MergeNewcomer } from './access.rules.ts';
 export function newcomersField(
   newcomers: readonly MergeNewcomer[],
   lang: Lang,
-): FormField<readonly ('keep' | 'remove' | null)[]> {
+): FormField<readonly ('keep' | 'remove')[]> {
   const w = inLang(mergeAccessWords, lang);
-  return ask.each(newcomers, ({ field, from, to, role, isRequester, ...person }) => {
+  return ask.each(newcomers, ({ field, from, to, role, isRequester, proposed, ...person }) => {
     const choices = { keep: w.keep, remove: isRequester ? w.removeContact : w.endAccess };
     const hint = [w[role ?? 'contact'], from.isRequested && w.requested].filter(Boolean).join(' ');
     return ask
       .choice(w.question(nameWithAddress(person), from.name, to.name), choices, { kind: 'radio', hint })
-      .ifAbsent(null)
+      .ifBlank(proposed)
       .named(field);
   });
 }

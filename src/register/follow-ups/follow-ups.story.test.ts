@@ -126,8 +126,8 @@ onPeople(
     assert.deepEqual(late.refusals(followUpRefusals), { _form: 'FOLLOW_UP_CLOSED' });
 
     const path = `/acteurs/algolab/notes/${(await storedRow(world, 'register.note', { body: first.body }))['id']}`;
-    await lead.post(path, { body: 'A', notedOn: today });
-    assert.deepEqual((await notes(world))[0], { ...first, body: 'A', done: today }, 'an older post keeps it');
+    await lead.send((await lead.get(path)).form(contactWords.save), { body: 'A' });
+    assert.deepEqual((await notes(world))[0], { ...first, body: 'A', done: today });
     const other = await personOf(world, 'territory-editor');
     await lead.send((await lead.get(path)).form(contactWords.save), {
       done: false,

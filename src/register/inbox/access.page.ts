@@ -57,7 +57,8 @@ async function answer(
   { form, once }: Choice,
 ): Done<Decided<AccessReceipt>> {
   const sent = { form, lang: visit.lang, today: civilDay(visit.ctx.now()) };
-  const managed = await readValues(managedField(true), sent);
+  // One item is accepted on its own page, which does not ask.
+  const managed = await readValues(managedField(form.text('item') === ''), sent);
   if (!managed.ok) return managed;
   const skipsManaged = isAccepted && proposal.organisationId === null && managed.value === 'skip';
   if (skipsManaged && (await managedAmong(visit, [proposal])).length > 0) return refuse('HAS_MANAGER');

@@ -16,7 +16,7 @@ export interface SirensAnswer {
   readonly sides: Sides;
 }
 
-/** Null for a post of an earlier release, which was not asked. */
+/** Null without an answer, as for a pair that does not have two SIRENs. */
 export function sirensField([a, b]: Sides, lang: Lang): FormField<SirensAnswer | null> {
   const w = inLang(purchaseWords, lang);
   const nameOf = ({ name, siren }: DuplicateActor): string =>
@@ -35,7 +35,7 @@ export function sirensField([a, b]: Sides, lang: Lang): FormField<SirensAnswer |
       }),
       { kind: 'radio' },
     )
-    .ifAbsent(null)
+    .ifBlank(null)
     .named(['sirens', ...[a.slug, b.slug].sort()].join('.'));
 }
 

@@ -15,7 +15,7 @@ import { proposalWords, questionLabels } from './messages.ts';
 import { type CompanyLinks, type LinkAnswers, linkQuestions, shownNames } from './rules.ts';
 
 /** Null for a field that a post leaves out. */
-type Texts = Record<string, string | null>;
+type Texts = Record<string, string | undefined>;
 
 const questions = codesOf(linkQuestions);
 const newNamesMax = 20;
@@ -24,7 +24,7 @@ export const linksField: FormField<Texts> = ask.group<Texts>(
   Object.fromEntries(
     questions.map((one) => [
       `linked_${one}`,
-      ask.long(questionLabels[one], { lines: 2, max: 20_000 }).or('').ifAbsent(null),
+      ask.long(questionLabels[one], { lines: 2, max: 20_000 }).or('').ifSent(),
     ]),
   ),
 );
@@ -51,8 +51,8 @@ export function readLinkAnswers(texts: Texts, links: CompanyLinks): Result<LinkA
   const faults: LinkNamesFault[] = [];
   for (const question of questions) {
     const field = `linked_${question}`;
-    const text = texts[field] ?? null;
-    if (text === null) continue;
+    const text = texts[field];
+    if (text === undefined) continue;
     const held = links.held.flatMap((one) => (one.question === question ? one.name : []));
     const names = text
       .split(/[\r\n]+/)

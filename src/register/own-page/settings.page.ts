@@ -2,7 +2,6 @@ import type { Said } from '#kit/base/i18n.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
-import type { ValueOf } from '#kit/fields/grouped-fields.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { readCompanySettings } from '../companies/settings.queries.ts';
@@ -12,15 +11,11 @@ import { actingOf } from '../table/change.actions.ts';
 import { saveCompanySettings } from './settings.actions.ts';
 import { companySettingsWords as w } from './settings.messages.ts';
 
-/** Radio buttons, because a post that lacks the field must keep the setting. */
-function mailSwitch(label: Said, hint: Said): FormField<boolean | null> {
-  return ask
-    .choice(label, { yes: w.mailOn, no: w.mailOff }, { kind: 'radio', hint })
-    .map(
-      (choice) => choice === 'yes',
-      (isOn) => (isOn ? 'yes' : 'no'),
-    )
-    .ifAbsent(null);
+function mailSwitch(label: Said, hint: Said): FormField<boolean> {
+  return ask.choice(label, { yes: w.mailOn, no: w.mailOff }, { kind: 'radio', hint }).map(
+    (choice) => choice === 'yes',
+    (isOn) => (isOn ? 'yes' : 'no'),
+  );
 }
 
 const duesFields = {
@@ -47,12 +42,8 @@ const duesFields = {
       year: ask.year(w.year, { hint: w.yearHint, min: 1990 }).optional(),
       paymentDetails: ask
         .long(w.paymentDetails, { hint: w.paymentDetailsHint, max: 1000, lines: 3 })
-        .optional()
-        .ifAbsent(undefined),
-      reminderDays: ask
-        .integer(w.reminderDays, { hint: w.reminderHint, min: 7, max: 180 })
-        .optional()
-        .ifAbsent(undefined),
+        .optional(),
+      reminderDays: ask.integer(w.reminderDays, { hint: w.reminderHint, min: 7, max: 180 }).optional(),
       mailsMembers: ask.tick(w.mailsMembers, { hint: w.mailsHint }).or(false),
     },
     { folded: 'always' },
@@ -77,7 +68,6 @@ const fields = {
       (choice) => choice === 'approve',
       (isApproved) => (isApproved ? 'approve' : 'direct'),
     )
-    .ifAbsent(null)
     .named('introductions'),
   ...ask.section(
     w.mails,
@@ -87,18 +77,12 @@ const fields = {
     },
     { folded: 'always' },
   ),
-  // This form was released with them.
   ...ask.section(w.dues, duesFields, { folded: 'always' }),
 };
 
 function load(visit: Visit): Promise<CompanySettings> {
   actingOf(visit);
   return readCompanySettings(visit.ctx);
-}
-
-function withDues(saved: CompanySettings, values: ValueOf<typeof duesFields>): CompanySettings {
-  const { paymentDetails = saved.paymentDetails, reminderDays = saved.reminderDays } = values;
-  return { ...saved, ...values, paymentDetails, reminderDays };
 }
 
 const duesForm: ActScreens = fieldScreens({
@@ -111,7 +95,7 @@ const duesForm: ActScreens = fieldScreens({
     saved,
     button: w.save[lang],
   }),
-  act: ({ ctx }, saved, { values }) => saveCompanySettings(ctx, withDues(saved, values)),
+  act: ({ ctx }, saved, { values }) => saveCompanySettings(ctx, { ...saved, ...values }),
   refusals: { RATE_TWICE: w.RATE_TWICE },
   next: () => duesSettingsPath,
 });
@@ -126,13 +110,7 @@ const wholeForm: ActScreens = fieldScreens({
     saved,
     button: w.save[lang],
   }),
-  act: ({ ctx }, saved, { values }) =>
-    saveCompanySettings(ctx, {
-      ...withDues(saved, values),
-      approvesIntroductions: values.approvesIntroductions ?? saved.approvesIntroductions,
-      remindsIntroductions: values.remindsIntroductions ?? saved.remindsIntroductions,
-      mailsMonthly: values.mailsMonthly ?? saved.mailsMonthly,
-    }),
+  act: ({ ctx }, saved, { values }) => saveCompanySettings(ctx, { ...saved, ...values }),
   refusals: { RATE_TWICE: w.RATE_TWICE },
   next: () => companySettingsPath,
 });

@@ -26,7 +26,7 @@ export const addressQuestionsForm: ActScreens = fieldScreens({
         const hint = name === null ? undefined : w.listedAs(name);
         return ask
           .choice(w.question(email ?? '', former), choices, { kind: 'radio', hint })
-          .ifAbsent('later')
+          .ifBlank('later')
           .named(`address-${id}`);
       }),
     };

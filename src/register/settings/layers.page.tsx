@@ -48,7 +48,7 @@ function tagFields(uses: readonly TagUse[], lang: Lang): Record<string, FormFiel
   const fields = uses.map((use) => {
     const hint =
       w.use(use.companies, use.examples.join(', ')) + (use.meaning?.isHint ? ` ${w.onlyHint}` : '');
-    return [fieldName(use), ask.choice(use.label, names, { hint, prompt: false }).ifAbsent(undefined)];
+    return [fieldName(use), ask.choice(use.label, names, { hint, prompt: false }).ifBlank(undefined)];
   });
   return Object.fromEntries(fields);
 }

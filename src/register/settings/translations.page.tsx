@@ -32,7 +32,7 @@ function fieldsOf(names: readonly OwnName[], lang: Lang): Record<string, FormFie
       .text(name.fr, { hint, max: choiceNameMax })
       .check((text) => name.type !== 'column' && /[;|]/.test(text) && 'SEPARATOR_IN_NAME')
       .ifBlank(null)
-      .ifAbsent(undefined);
+      .ifSent();
     return [translationField(name), field];
   });
   return Object.fromEntries(fields);

@@ -15,9 +15,8 @@ import { needWords } from '../needs/messages.ts';
 import { needsAmong, type Sorted } from './answer.rules.ts';
 import type { Values } from './questions.rules.ts';
 
-/** A post of an earlier release has no such answers. */
 const field = ask.group({
-  ...ask.section(needWords.question, { needs: needsField.ifAbsent(null) }, { hint: needWords.surveyHint }),
+  ...ask.section(needWords.question, { needs: needsField.ifSent() }, { hint: needWords.surveyHint }),
 });
 
 /** `shown` has the public needs and the last open answers; `kept` has the confidential ones. */
@@ -34,7 +33,7 @@ export async function readNeedAnswers(
 ): Promise<Result<Sorted, Objection>> {
   const read = await readValues(field, posted);
   if (!read.ok) return read;
-  if (read.value.needs === null) return ok(needsAmong(last));
+  if (read.value.needs === undefined) return ok(needsAmong(last));
   const answers: Record<string, CellValue> = {};
   const confidential: Record<string, CellValue> = {};
   for (const answer of read.value.needs) {

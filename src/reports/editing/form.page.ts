@@ -101,7 +101,7 @@ function textField(key: SectionKey, lang: Lang): FormField<Said> {
 }
 
 /** A list for each place. A post of an earlier release has none of them, and keeps `stored`. */
-function headlinesField(stored: readonly string[], lang: Lang): FormField<readonly string[]> {
+function headlinesField(lang: Lang): FormField<readonly string[]> {
   const places = Array.from({ length: headlinesMax }, (_, rank) => rank);
   const nameOf = (rank: number): string => `headline-${rank + 1}`;
   const place = (rank: number): FormField<string> =>
@@ -110,7 +110,6 @@ function headlinesField(stored: readonly string[], lang: Lang): FormField<readon
         prompt: editWords.noHeadline,
       })
       .ifBlank('')
-      .ifAbsent(stored[rank] ?? '')
       .named(nameOf(rank));
   return ask
     .each(places, place)
@@ -124,7 +123,6 @@ function headlinesField(stored: readonly string[], lang: Lang): FormField<readon
     );
 }
 
-/** Earlier releases printed these figures, so a post that lacks the question still does, unless the team has answered it. */
 function internalField(stored: boolean | undefined): FormField<boolean> {
   const answers = { no: editWords.keepInternal, yes: editWords.showInternal };
   return ask
@@ -133,19 +131,17 @@ function internalField(stored: boolean | undefined): FormField<boolean> {
       (answer) => answer === 'yes',
       (isShown) => (isShown ? 'yes' : 'no'),
     )
-    .ifAbsent(stored ?? true)
+    .ifBlank(stored ?? false)
     .named('internal');
 }
 
-/** A post without it keeps the draft's. */
 function cohortField({ cohorts, stored }: Editing, lang: Lang): FormField<string> {
   const choices = cohorts.map(
     ({ slug, title, asOf }) => [slug, `${title[lang]} (${formatPartialDate(asOf, lang)})`] as const,
   );
   return ask
     .choice(editWords.cohort, Object.fromEntries(choices), { prompt: editWords.cohortOfYear })
-    .ifBlank('')
-    .ifAbsent(stored?.settings.cohort ?? '')
+    .ifBlank(cohorts.length > 0 ? '' : (stored?.settings.cohort ?? ''))
     .askedIf(cohorts.length > 0);
 }
 
@@ -179,12 +175,9 @@ function draftFields(visit: Visit, editing: Editing): FormField<Draft> {
   };
   const foreword = {
     introduction: textField('introduction', lang),
-    signedBy: ask
-      .text(w.signedBy, { hint: w.signedByHint, max: 120 })
-      .or('')
-      .ifAbsent(stored?.settings.signedBy ?? ''),
+    signedBy: ask.text(w.signedBy, { hint: w.signedByHint, max: 120 }).or(''),
   };
-  const headlines = headlinesField(stored?.settings.headlines ?? defaultHeadlines, lang);
+  const headlines = headlinesField(lang);
   const texts = ask.group<Settings['texts']>(
     Object.fromEntries([...dataSections, 'outlook' as const].map((key) => [key, textField(key, lang)])),
   );
@@ -238,7 +231,6 @@ export const reportForm: ActScreens = fieldScreens({
       crumbs: [{ path: teamPath, label: r.reports }],
       values: { year: suggestedYear, settings: blank },
       saved: stored,
-      newerFields: stored ? [['show-results', 'resultsFr', 'resultsEn']] : [],
       button: w.save,
     };
   },

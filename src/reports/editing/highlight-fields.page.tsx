@@ -90,21 +90,17 @@ function highlightField(visit: Visit, draft: Draft, rank: number): FormField<Hig
   const label = w.numbered[lang](rank + 1) + (stored ? readingWords.colon[lang] + stored.title[lang] : '');
   // A refused form opens them, since their files must be chosen again.
   const folded = visit.request.method === 'POST' || 'always';
-  return ask
-    .group(ask.section(label, fields, { kind: 'group', folded }))
-    .resolve<Highlight | null>(
-      ({ title, text, photo, isRemoved }) => {
-        if (isRemoved || !(title || text || photo)) return ok(null);
-        if (title && text) return ok({ title, text, photo });
-        const blanks = [...(title ? [] : ['title']), ...(text ? [] : ['text'])];
-        return refuse(...blanks.map((field) => ({ field, code: 'REQUIRED' })));
-      },
-      (one) => ({ title: null, text: null, photo: null, ...one, isRemoved: false }),
-    )
-    .ifAbsent(stored);
+  return ask.group(ask.section(label, fields, { kind: 'group', folded })).resolve<Highlight | null>(
+    ({ title, text, photo, isRemoved }) => {
+      if (isRemoved || !(title || text || photo)) return ok(null);
+      if (title && text) return ok({ title, text, photo });
+      const blanks = [...(title ? [] : ['title']), ...(text ? [] : ['text'])];
+      return refuse(...blanks.map((field) => ({ field, code: 'REQUIRED' })));
+    },
+    (one) => ({ title: null, text: null, photo: null, ...one, isRemoved: false }),
+  );
 }
 
-/** A post of an earlier release has none of these fields, and keeps the draft's highlights. */
 export function highlightsField(visit: Visit, draft: Draft): FormField<readonly Highlight[]> {
   const places = Array.from({ length: highlightsMax }, (_, rank) => rank);
   return ask
@@ -117,5 +113,5 @@ export function highlightsField(visit: Visit, draft: Draft): FormField<readonly 
 
 export function coverField(visit: Visit, { year, settings }: Draft): FormField<Photo | null> {
   const stored = settings.cover ?? null;
-  return photoField(visit, { prefix: 'cover-', year, stored, side: 2000 }).ifAbsent(stored);
+  return photoField(visit, { prefix: 'cover-', year, stored, side: 2000 });
 }

@@ -70,26 +70,20 @@ onPeople('an empty page answers, and enters the menus with its first content', a
   assert.deepEqual(views, ['acteurs', 'carte', 'paysage', 'tableau']);
 });
 
-onPeople(
-  'an upgraded site keeps the journal in its footer, and a released post the address',
-  async (world) => {
-    await sqlOn(
-      world,
-      `update totem.migration set applied_at = applied_at + interval '1 day' where name > '2299'`,
-    );
-    const lead = await world.enter('mandate/territory-lead');
-    const files = new File(['<svg xmlns="http://www.w3.org/2000/svg"/>'], 'logo.svg');
-    await saveIdentity(lead, { address: '2 rue du Lac', hidesName: true, files });
-    const released = new FormData();
-    released.set('name', 'Alpes');
-    await lead.raw('/territoire/identite', { method: 'POST', body: released });
-    const home = await world.visitor().get('/');
-    assert.ok(linksIn(home, '.site-footer').includes('/journal'));
-    assert.match(home.root.querySelector('.site-owner').text, /2 rue du Lac/);
-    assert.equal(home.root.querySelector('.brand .visually-hidden').text.trim(), 'Alpes');
-    assert.equal(home.root.querySelector('.site-owner img').attributes.alt, 'Alpes');
-  },
-);
+onPeople('an upgraded site keeps the journal in its footer, with its address and logo', async (world) => {
+  await sqlOn(
+    world,
+    `update totem.migration set applied_at = applied_at + interval '1 day' where name > '2299'`,
+  );
+  const lead = await world.enter('mandate/territory-lead');
+  const files = new File(['<svg xmlns="http://www.w3.org/2000/svg"/>'], 'logo.svg');
+  await saveIdentity(lead, { name: 'Alpes', address: '2 rue du Lac', hidesName: true, files });
+  const home = await world.visitor().get('/');
+  assert.ok(linksIn(home, '.site-footer').includes('/journal'));
+  assert.match(home.root.querySelector('.site-owner').text, /2 rue du Lac/);
+  assert.equal(home.root.querySelector('.brand .visually-hidden').text.trim(), 'Alpes');
+  assert.equal(home.root.querySelector('.site-owner img').attributes.alt, 'Alpes');
+});
 
 story('« Voir le site » shows every page as a visitor gets it, until a working page', async (world) => {
   const [lead, visitor] = [await world.enter('mandate/territory-lead'), world.visitor()];

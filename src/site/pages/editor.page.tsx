@@ -102,11 +102,9 @@ export const sectionScreens: ActScreens = fieldScreens({
     const { section: typed, uploads, position, syntax } = sent.values;
     const stored = await storeUploads(visit.ctx, uploads.files, kind);
     if (!stored.ok) return stored;
-    const heldImages = new Map(edited.section.items?.map((one) => [one.title.fr, one.image]));
-    const items = typed.items?.map((one) => ({ ...one, image: one.image ?? heldImages.get(one.title.fr) }));
     const rich = syntax === '2' && (await richPartsOf(visit, typed.text));
     const section = withShownPortraits(
-      withUploads({ ...typed, ...rich, items, id, kind, images }, stored.value, uploads.alt),
+      withUploads({ ...typed, ...rich, id, kind, images }, stored.value, uploads.alt),
     );
     if ((section.items?.length ?? 0) > peopleMax)
       return refuse({ field: 'files', code: 'TOO_MANY_PEOPLE' } as const);

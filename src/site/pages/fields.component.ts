@@ -125,12 +125,11 @@ function itemFields(
   });
 }
 
-/** Blank removes the photo, and a post that lacks the field leaves it undefined. */
+/** Blank removes the photo. */
 function portraitField({ images = [] }: Section): FormField<string | undefined> {
   return ask
     .choice(w.photo, Object.fromEntries(images.map(({ id, alt }) => [id, alt])), { prompt: w.noPhoto })
-    .or('')
-    .ifAbsent(undefined)
+    .or(images.length > 0 ? '' : undefined)
     .askedIf(images.length > 0);
 }
 

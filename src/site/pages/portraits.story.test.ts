@@ -15,7 +15,7 @@ onPeople('a portrait stays with its item, and is no longer served without it', a
   const [team, visitor] = [await world.enter('mandate/territory-editor'), world.visitor()];
   const names = { 'items-1-titleFr': 'Ana (fictive)', 'items-2-titleFr': 'Léo (fictif)' };
   await saveForm(team, `${editor}/ajouter/cards`, { titleFr: 'Le bureau', ...names, ...atOnce });
-  const { number, content } = await storedRow(world, 'site.page_version', {
+  const { content } = await storedRow(world, 'site.page_version', {
     page: 'home',
     number: (await storedRows(world, 'site.page_version', { page: 'home' })).length,
   });
@@ -31,32 +31,25 @@ onPeople('a portrait stays with its item, and is no longer served without it', a
   const shown = async () => (await visitor.get('/')).root.querySelectorAll('.item-portrait');
   const address = (await shown())[0]?.querySelector('img')?.getAttribute('src') ?? assert.fail('no portrait');
 
-  // A program of an earlier release sends no `image`.
   const section = `${editor}/sections/${id}`;
-  const earlier = { titleFr: 'Le bureau', 'items-1-titleFr': 'Léo (fictif)', position: '1' };
-  await team.post(section, { ...earlier, version: String(Number(number) + 2), once: crypto.randomUUID() });
-  await saveForm(team, section, { 'items-1-titleFr': 'Léo Fictif', ...atOnce });
+  await saveForm(team, section, { 'items-2-titleFr': 'Léo Fictif', ...atOnce });
   assert.deepEqual(
     (await shown()).map((one) => one.text),
     ['Léo Fictif'],
   );
   assert.equal((await visitor.raw(address)).status, 200);
 
-  await saveForm(team, section, { 'items-1-image': '', ...atOnce });
+  await saveForm(team, section, { 'items-2-image': '', ...atOnce });
   assert.deepEqual([(await shown()).length, (await visitor.raw(address)).status], [0, 404]);
 });
 
-onPeople('the footer links to social networks, and a post without them keeps them', async (world) => {
+onPeople('the footer links to social networks', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
   const path = '/territoire/identite';
   const form = (await lead.get(path)).form(settingsWords.save);
   const refused = await lead.send(form, { links: 'javascript:alert(1)' });
   assert.deepEqual(refused.refusals(siteRefusals), { links: 'LINE_NOT_URL' });
   await lead.send(form, { links: 'www.linkedin.com/company/armor\nhttps://social.example/@armor' });
-  const body = new FormData();
-  for (const [name, value] of Object.entries({ name: 'Armor', once: crypto.randomUUID() }))
-    body.set(name, value);
-  assert.equal((await lead.raw(path, { method: 'POST', body })).status, 303);
   const links = (await world.visitor().get('/acteurs')).root.querySelectorAll('footer a[rel~=me]');
   assert.deepEqual(
     links.map((one) => [one.text, one.getAttribute('href')]),

@@ -34,8 +34,7 @@ export const homeLabelField: FormField<Said | undefined> = plainSaid(w.homeLabel
 
 type TypedIdentity = Omit<Identity, 'logo' | 'menus'>;
 
-/** A post without the links keeps `heldLinks`. */
-export function identityFields(lang: Lang, heldLinks: Identity['links']): FormField<TypedIdentity> {
+export function identityFields(lang: Lang): FormField<TypedIdentity> {
   return ask.group<TypedIdentity>({
     name: siteNameField,
     ...ask.section(
@@ -48,7 +47,7 @@ export function identityFields(lang: Lang, heldLinks: Identity['links']): FormFi
       w.inFooter,
       {
         address: ask.long(w.address, { hint: w.addressHint, max: 300 }).or(undefined),
-        links: urlLinesField(frameWords.socialLinks, w.linksHint, 10).or(undefined).ifAbsent(heldLinks),
+        links: urlLinesField(frameWords.socialLinks, w.linksHint, 10).or(undefined),
       },
       { folded: true },
     ),

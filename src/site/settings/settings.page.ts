@@ -73,8 +73,8 @@ export const identityScreens: ActScreens = fieldScreens({
     await requireEditor(ctx, viewer, 'identity.edit');
     return identityOf(await siteState(ctx), ctx.territory);
   },
-  fields: ({ lang }, { logo, links }) => ({
-    identity: identityFields(lang, links),
+  fields: ({ lang }, { logo }) => ({
+    identity: identityFields(lang),
     removeLogo: ask.tick(settingsWords.removeLogo).askedIf(logo !== undefined),
     file: logoField,
     stay: ask.hidden(),
@@ -89,7 +89,6 @@ export const identityScreens: ActScreens = fieldScreens({
       side: h(SitePreview, { visit, href: visit.href(menuPaths.preview) }),
       hidden: { stay: 'yes' },
       saved: { identity },
-      newerFields: [['hidesName'], ['address']],
     };
   },
   act: async ({ ctx, viewer }, before, { values: { identity, removeLogo, file, stay } }) => {

@@ -17,7 +17,7 @@ export function mergedText(label: Label, look: Look): FormField<string> {
 
 export const modelField: FormField<LetterModel> = ask
   .group({
-    neededBy: ask.day(deadlineWords.field, { hint: deadlineWords.hint }).optional().ifAbsent(undefined),
+    neededBy: ask.day(deadlineWords.field, { hint: deadlineWords.hint }).optional(),
     summary: ask.long(w.summary, { hint: w.summaryHint, lines: 3, max }),
     model: mergedText(w.body, { hint: w.bodyHint, lines: 6 }),
     summaryEn: ask.long(w.summaryEn, { lines: 3, max }).or(''),

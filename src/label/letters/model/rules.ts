@@ -8,7 +8,7 @@ export interface LetterModel {
   readonly importedSummary?: Said | null;
   /** The team's words in its last requests from the table. They are proposed again for a request that changes address. */
   readonly message?: string | undefined;
-  /** The team's own deadline for letters. Absent from a form that does not have the field, which keeps the stored one. */
+  /** The team's own deadline for letters. */
   readonly neededBy?: string | null | undefined;
 }
 

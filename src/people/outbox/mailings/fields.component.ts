@@ -36,7 +36,7 @@ export interface SendingTime {
 export function timeFields(lang: Lang): { readonly [Key in keyof SendingTime]: FormField<SendingTime[Key]> } {
   const w = inLang(writingWords, lang);
   return {
-    when: ask.choice(w.when, { now: w.now, later: w.later }, { kind: 'radio' }).ifAbsent('now'),
+    when: ask.choice(w.when, { now: w.now, later: w.later }, { kind: 'radio' }).ifBlank('now'),
     sendDay: ask.day(w.day).when('when', ['later']),
     sendHour: ask.hour(w.hour, { hint: `(${timeZoneName(lang)})` }).when('when', ['later']),
   };
