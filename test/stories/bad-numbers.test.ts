@@ -5,7 +5,6 @@ import type { HTMLElement } from 'node-html-parser';
 import { routes } from '#app/routes.ts';
 import { addressIn, type Lang } from '#kit/base/i18n.ts';
 import type { Role } from '#kit/context/viewer.ts';
-import { checksAmbiguityField } from '#kit/tables/ambiguity.ts';
 import { findScope } from '#people/public.ts';
 import type { GridAnswer } from '#register/table/grid.rules.ts';
 import { headcountYear } from '#register/table/headcount.rules.ts';
@@ -98,15 +97,16 @@ const ambiguousTexts: readonly { lang: Lang; number: string; date?: string }[] =
   { lang: 'fr', number: '1 2' },
 ];
 
-/** A date that may be a month or a year is a text box, known by its name or the example in its hint. */
+/** A threshold, a figure's value and a date that may be a month or a year are text boxes, known by their name or their hint. */
 function kindOf(input: HTMLElement): 'number' | 'date' | null {
   const field = input.closest('.field');
   const hint = field?.querySelector('.field-hint')?.text ?? '';
   if (input.getAttribute('type') === 'date' || /\b\d\d\/20\d\d\b/.test(hint)) return 'date';
-  const isChecked = field?.nextElementSibling?.getAttribute('name') === checksAmbiguityField;
-  if (isChecked && /date|from|until|since|published|asOf|period/i.test(input.getAttribute('name') ?? ''))
-    return 'date';
-  return isChecked || input.getAttribute('inputmode') === 'decimal' ? 'number' : null;
+  if (input.getAttribute('inputmode') === 'decimal') return 'number';
+  const name = input.getAttribute('name') ?? '';
+  if (input.getAttribute('type') !== 'text') return null;
+  if (/^(criterion-\d+-)?value$/.test(name)) return 'number';
+  return /^(date|from|until|since|published\w*|asOf)$/.test(name) ? 'date' : null;
 }
 
 /** Types these texts in every such field of each form, and answers whether each field was refused. */
@@ -203,11 +203,11 @@ onPeople(
     );
     assert.equal(cases.filter((one) => one.own).length, 3);
     for (const { key, own, text, table } of cases) {
-      const send = async (isTyped: boolean, asks = ''): Promise<GridAnswer> => {
+      const send = async (isTyped?: boolean, asks = ''): Promise<GridAnswer> => {
         const rows = JSON.stringify([{ id, cells: [{ column: key, text, isTyped }] }]);
         return JSON.parse((await lead.post(`${table}/cellules.json`, { rows, asks })).body);
       };
-      assert.ok((await send(true)).rows[0].faults[key], `${key} ${text}`);
+      assert.ok((await send()).rows[0].faults[key], `${key} ${text}`);
       // A pasted headcount is whole, so it has thousands.
       if (headcountYear(key) === null) assert.equal((await send(false, 'yes')).questions?.length, 1, key);
       if (!own) continue;
@@ -223,8 +223,11 @@ onPeople(
         });
         assert.ok(answer.root.querySelector(`[name=${name}][aria-invalid=true]`), `${name} ${text}`);
       }
-      assert.deepEqual((await send(false)).rows[0].faults, {}, 'a program’s cell is read as before');
-      assert.match((await lead.get(`${table}/lignes.json?${key}-min=${text}`)).body, /Gamay/);
+      assert.deepEqual((await send(false)).rows[0].faults, {}, 'a copy of another cell is not questioned');
+      assert.equal(
+        JSON.parse((await lead.get(`${table}/lignes.json?${key}-min=${text}`)).body).unapplied.length,
+        1,
+      );
     }
   },
 );

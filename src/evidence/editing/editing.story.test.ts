@@ -90,9 +90,14 @@ onPeople('a figure’s faults come at once, and a post may hold more than the pa
     sourceTitleFr: 'Bilan',
     sourcePublisher: 'Équipe',
   };
-  const asked = await lead.post(`/en${base}/nouveau`, { ...typed, value: '1.200', _checksAmbiguity: 'yes' });
+  const asked = await lead.post(`/en${base}/nouveau`, { ...typed, value: '1.200' });
   assert.deepEqual(Object.keys(asked.refusals()), ['value', 'asOf']);
-  await lead.post(`/en${base}/nouveau`, { ...typed, rivals: 'yes', sourceNoteFr: 'Page 3' });
+  await lead.post(`/en${base}/nouveau`, {
+    ...typed,
+    asOf: '3 April 2025',
+    rivals: 'yes',
+    sourceNoteFr: 'Page 3',
+  });
   const [{ indicator, figures }] = await allFigures(world.ctx);
   assert.deepEqual(
     [indicator.reading, figures[0].asOf, figures[0].source.note.fr],

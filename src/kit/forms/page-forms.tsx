@@ -12,7 +12,6 @@ import {
   resumedForm,
 } from '../http/unsent/kept-forms.ts';
 import type { Visit } from '../http/visit.ts';
-import { checksAmbiguityField } from '../tables/ambiguity.ts';
 import { Notice } from '../ui/notice.tsx';
 import { TypedText } from '../ui/typed-text.tsx';
 import { ErrorSummary } from './fields.tsx';
@@ -141,7 +140,6 @@ function wasSentFrom(visit: Visit, { address, form, upload }: KeptForm, spec: Fo
   const known = new Set([
     'once',
     versionField,
-    checksAmbiguityField,
     ...namesOf(spec, visit.lang),
     ...hidden.map(([name]) => name),
     ...buttonsOf(spec).map((one) => one.name),

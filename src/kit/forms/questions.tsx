@@ -1,7 +1,6 @@
 import { type ComponentChildren, h, type VNode } from 'preact';
 import { inLang, type Lang } from '../base/i18n.ts';
 import type { FormState } from '../http/form.ts';
-import { checksAmbiguityField } from '../tables/ambiguity.ts';
 import { BoxList, FileField, TickField } from './boxes.tsx';
 import { type Condition, numberOf, numbersMet } from './conditions.ts';
 import { type Choice, type FieldProps, SelectField, TextArea, TextField } from './fields.tsx';
@@ -160,14 +159,7 @@ function Part(props: Props): VNode {
     case 'rows':
       return <Rows {...props} question={question} rank={1} lastUsed={lastUsedRow(question, state)} />;
     default:
-      return (
-        <>
-          <Control {...props} />
-          {(question.hasDecimals || (question.kind === 'date' && lang === 'en')) && (
-            <input type="hidden" name={checksAmbiguityField} value="yes" />
-          )}
-        </>
-      );
+      return <Control {...props} />;
   }
 }
 

@@ -3,7 +3,7 @@ import { bareAddress } from '../base/pasted-address.ts';
 import { standardDate } from '../dates/parse-date.ts';
 import { parseHour } from '../dates/parse-hour.ts';
 import { type Form, formOf } from '../http/form.ts';
-import { ambiguityIn, checksAmbiguityField, isAmbiguousDate } from '../tables/ambiguity.ts';
+import { ambiguityIn } from '../tables/ambiguity.ts';
 import { versionField } from './form-version.ts';
 import type { Question } from './questions.tsx';
 
@@ -47,9 +47,8 @@ export function ambiguousAnswers(
   fields: readonly Question[],
   { lang, shown, isDraft }: Check,
 ): { readonly field: string; readonly code: string }[] {
-  if (form.text(checksAmbiguityField) === '') return [];
   return fields.flatMap(({ name, kind, hasDecimals }) => {
-    if (kind === 'date' && !isDraft && isAmbiguousDate(form.text(name)))
+    if (kind === 'date' && !isDraft && ambiguityIn('date', form.text(name), lang))
       return { field: name, code: 'DATE_INVALID' };
     const text = form.text(name);
     if (!hasDecimals || text === shown[name]) return [];

@@ -2,7 +2,6 @@
 
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '../base/i18n.ts';
-import { checksAmbiguityField } from '../tables/ambiguity.ts';
 import { Icon } from '../ui/icons/icon.tsx';
 import { TurboFrame } from '../ui/turbo-frame.tsx';
 import { ChoiceTag } from './cells.tsx';
@@ -170,7 +169,6 @@ function RangeFields<Row>({ lang, condition, type }: FieldProps<Row> & { type: R
           );
         })}
       </div>
-      <input type="hidden" name={checksAmbiguityField} value={condition.filter.id} />
       {isUnreadable(condition) && (
         <p id="list-range-error" class="field-error" role="alert">
           {(ambiguityOf(condition) ?? boundFaults[type])[lang]}

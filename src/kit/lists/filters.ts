@@ -8,7 +8,7 @@ import { foldedText } from '../base/text.ts';
 import { lastDay } from '../dates/calendar.ts';
 import { parseDate } from '../dates/parse-date.ts';
 import { earliestDay } from '../dates/partial-date.ts';
-import { ambiguityIn, checksAmbiguityField } from '../tables/ambiguity.ts';
+import { ambiguityIn } from '../tables/ambiguity.ts';
 import { type ChoiceFilter, type DataColumn, dataColumns, type List, type NumberRange } from './list.ts';
 
 export type RangeType = 'number' | 'money' | 'date';
@@ -101,8 +101,7 @@ export function readCondition<Row>(
   else {
     const bound = (side: 'min' | 'max'): Bound | null => {
       const typed = text(side);
-      const isChecked = lang && parameters.getAll(checksAmbiguityField).includes(filter.id);
-      const ambiguity = isChecked && ambiguityIn(filter.type, typed, lang);
+      const ambiguity = lang && ambiguityIn(filter.type, typed, lang);
       if (ambiguity) return { typed, value: null, ambiguity };
       return typed === '' ? null : boundOf(filter.type, side, typed, lang);
     };
@@ -170,7 +169,6 @@ export function conditionParameters<Row>(condition: Condition<Row>): [string, st
     [`${filter.id}-min`, min?.typed ?? ''],
     [`${filter.id}-max`, max?.typed ?? ''],
     [`${filter.id}-vide`, empty === null ? '' : empty ? 'oui' : 'non'],
-    [checksAmbiguityField, ambiguityOf(condition) ? filter.id : ''],
   ];
   return all.filter(([, value]) => value !== '');
 }

@@ -1,7 +1,6 @@
 // The filters of an address that a list cannot apply. Ignoring one would show rows that its reader meant to leave out.
 
 import { inLang, type Lang, type Said } from '../base/i18n.ts';
-import { checksAmbiguityField } from '../tables/ambiguity.ts';
 import { ambiguityOf, type Condition, conditionParameters, type Filter, isUnreadable } from './filters.ts';
 import type { List } from './list.ts';
 import { boundFaults, unappliedWords } from './messages.ts';
@@ -41,7 +40,6 @@ const listParameters = [
   'fiche',
   'filtre',
   'onglet',
-  checksAmbiguityField,
 ];
 
 const operatorsByType = {

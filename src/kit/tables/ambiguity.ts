@@ -3,9 +3,6 @@ import type { Lang, Said } from '../base/i18n.ts';
 import { mayBeThousands } from '../base/parse-number.ts';
 import { parseDate } from '../dates/parse-date.ts';
 
-/** Sent beside a `date` and a number with decimals. A program that does not send it has them read as in earlier releases. */
-export const checksAmbiguityField = '_checksAmbiguity';
-
 export function isAmbiguousDate(text: string): boolean {
   const date = parseDate(text, 'mixed');
   return !date.ok && date.refusals.includes('DATE_AMBIGUOUS');

@@ -1,7 +1,6 @@
 import { numberIn } from '#kit/base/parse-number.ts';
 import type { Json } from '#kit/formats/canonical-json.ts';
 import type { Form } from '#kit/http/form.ts';
-import { checksAmbiguityField } from '#kit/tables/ambiguity.ts';
 import { measureIn, measureKeys } from '../model/call-content.rules.ts';
 import {
   type DraftField,
@@ -92,8 +91,7 @@ function numberOf(form: Form, at: string): number | string | null {
   const ofRule = form.text(at.replace(/values\.\d+\.value$/, 'measure'));
   const measure = measureKeys.find((one) => one === ofRule || at.endsWith(`.${one}`));
   const kind = /(?:weight|threshold|step)$/.test(at) || text.endsWith('%') ? 'percent' : 'number';
-  const isChecked = form.text(checksAmbiguityField) !== '';
-  const value = measure ? measureIn(text, measure, form.lang, isChecked) : numberIn(text, kind, form.lang, 4);
+  const value = measure ? measureIn(text, measure, form.lang) : numberIn(text, kind, form.lang, 4);
   return Math.abs(value) < 1e9 ? value : text;
 }
 

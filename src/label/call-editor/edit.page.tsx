@@ -10,7 +10,6 @@ import { TypingField } from '#kit/forms/unsent/typing-field.tsx';
 import { json, redirect } from '#kit/http/answers.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { checksAmbiguityField } from '#kit/tables/ambiguity.ts';
 import { page } from '#kit/ui/page.tsx';
 import { personName } from '#people/public.ts';
 import { criterionFields, isDateField } from '../calls/call-fields.rules.ts';
@@ -172,7 +171,6 @@ async function draw(visit: Visit, shown: Shown, status: number): Promise<Respons
           {...{ [shown.isStale ? 'data-unsaved' : 'data-autosave']: '' }}
         >
           <TypingField visit={visit} />
-          <input type="hidden" name={checksAmbiguityField} value="yes" />
           <input type="hidden" name="version" value={String(draft.version)} />
           <AutosaveStatus
             lang={lang}

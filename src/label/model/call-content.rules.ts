@@ -308,9 +308,9 @@ function wholeCriterion(kept: CallCriterion): CallCriterion {
 }
 
 /** A typed value of a measure; NaN if it is unreadable or, with `isChecked`, reads two ways. */
-export function measureIn(text: string, measure: Measure, lang?: Lang, isChecked = false): number {
+export function measureIn(text: string, measure: Measure, lang?: Lang): number {
   const { unit } = measures[measure];
-  if (isChecked && lang && unit !== 'share' && ambiguityIn('number', text, lang)) return Number.NaN;
+  if (lang && unit !== 'share' && ambiguityIn('number', text, lang)) return Number.NaN;
   const kind = unit === 'share' || lang !== 'en' ? 'percent' : 'number';
   return numberIn(text, unit === 'count' ? unit : kind, lang, 4);
 }

@@ -77,7 +77,6 @@ export function actorChanges(
     domains,
     own: { values, faults: [] },
     postcode,
-    refusesPlaceholders: true,
     isDistinct: input.distinct === true,
   };
   return { changes, faults };

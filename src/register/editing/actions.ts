@@ -200,7 +200,6 @@ export async function addNamedActor(
     texts: { name: [name], kind: [kind], siren: siren ? [siren] : [] },
     own: { values: new Map(), faults: [] },
     postcode: '',
-    refusesPlaceholders: true,
     isDistinct: true,
   };
   const placed: ActorChanges = { ...bare, texts: { ...bare.texts, commune: town ? [town] : [] } };

@@ -17,13 +17,7 @@ import { sourceQuestions } from '../sources/questions.page.ts';
 import { type SaveActorCode, type SavedActor, saveActor } from './actions.ts';
 import { editRefusals, editWords } from './messages.ts';
 import { type EditableActor, editableActor } from './queries.ts';
-import {
-  actorFormChanges,
-  actorFormValues,
-  domainBox,
-  isWrittenByField,
-  refusePlaceholders,
-} from './rules.ts';
+import { actorFormChanges, actorFormValues, domainBox, isWrittenByField } from './rules.ts';
 import { afterChange, offerUndo } from './undo-offer.page.ts';
 
 /** Saving checks the actor again under its lock, so it need not repeat the read that drew the form. */
@@ -62,7 +56,6 @@ const pageOf = memoize((actor: EditableActor, lang: Lang): ActPage => {
     ...(profile ? { saved: values } : { values }),
     hidden: {
       ...offerUndo,
-      ...refusePlaceholders,
       version: actor.version,
       ...(!profile && { asksDoubts: 'yes' }),
       ...(ticked.length > 0 && { ticked: ticked.join(' ') }),

@@ -226,43 +226,34 @@ onPeople('the perimeter, the description and the contours are set in forms', asy
   assert.doesNotMatch((await other.get('/territoires/armor/acteurs/carte.geojson')).body, /Relevé maison/);
 });
 
-onPeople(
-  '« N/A » erases no value in the form or the API, unless a released program posts it',
-  async (world) => {
-    const lead = await world.enter('mandate/territory-lead');
-    const api = await apiAs(world, 'territory-lead');
-    await confirmImport(lead, await judgeList(lead, list));
-    await saveForm(lead, '/territoire/colonnes/nouvelle', { nameFr: 'Suivi', type: 'text' });
-    await saveForm(lead, edit, { col_1: 'À relancer', siren: 'N/A' });
-    const stored = () => api.done('GET', '/actors/algolab');
-    const before = await stored();
-    assert.deepEqual([before.columns, before.siren], [{ col_1: 'À relancer' }, null]);
-    for (const text of ['N/A', '#REF!', '?']) {
-      const refused = await saveForm(lead, edit, {
-        commune: text,
-        website: text,
-        col_1: text,
-        other_names: `AL\n${text}`,
-      });
-      assert.deepEqual(
-        refused.root.querySelectorAll('[aria-invalid=true]').map((one) => one.getAttribute('name')),
-        ['commune', 'website', 'col_1', 'other_names'],
-      );
-      assert.ok(refused.text.includes(editWords.noValue.fr(text).replace(/\s/g, ' ')));
-      const patch = { commune: text, website: text, otherNames: [text], columns: { col_1: text } };
-      assert.deepEqual(faultyFields(await api.send('PATCH', '/actors/algolab', patch)), [
-        'columns.col_1',
-        'commune',
-        'otherNames',
-        'website',
-      ]);
-    }
-    assert.deepEqual(await stored(), before);
-
-    const { _placeholders, _undo, col_1, ...released } = (await lead.get(edit)).form(
-      editWords.save.fr,
-    ).fields;
-    assert.equal((await lead.post(edit, { ...released, website: 'N/A' })).path, '/acteurs/algolab');
-    assert.equal((await stored()).website, null);
-  },
-);
+onPeople('« N/A » erases no value in the form or the API', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const api = await apiAs(world, 'territory-lead');
+  await confirmImport(lead, await judgeList(lead, list));
+  await saveForm(lead, '/territoire/colonnes/nouvelle', { nameFr: 'Suivi', type: 'text' });
+  await saveForm(lead, edit, { col_1: 'À relancer', siren: 'N/A' });
+  const stored = () => api.done('GET', '/actors/algolab');
+  const before = await stored();
+  assert.deepEqual([before.columns, before.siren], [{ col_1: 'À relancer' }, null]);
+  for (const text of ['N/A', '#REF!', '?']) {
+    const refused = await saveForm(lead, edit, {
+      commune: text,
+      website: text,
+      col_1: text,
+      other_names: `AL\n${text}`,
+    });
+    assert.deepEqual(
+      refused.root.querySelectorAll('[aria-invalid=true]').map((one) => one.getAttribute('name')),
+      ['commune', 'website', 'col_1', 'other_names'],
+    );
+    assert.ok(refused.text.includes(editWords.noValue.fr(text).replace(/\s/g, ' ')));
+    const patch = { commune: text, website: text, otherNames: [text], columns: { col_1: text } };
+    assert.deepEqual(faultyFields(await api.send('PATCH', '/actors/algolab', patch)), [
+      'columns.col_1',
+      'commune',
+      'otherNames',
+      'website',
+    ]);
+  }
+  assert.deepEqual(await stored(), before);
+});

@@ -26,9 +26,6 @@ export type ActorFormCode =
   | 'DATES_REVERSED'
   | 'NO_VALUE';
 
-/** The hidden field by which « N/A » is refused over a stored value. Without it, it clears the value, as released programs expect. */
-export const refusePlaceholders = { _placeholders: 'refuse' } as const;
-
 const typedFields = actorFields.filter((field) => field !== 'domains');
 
 /** The name of the checkbox of a domain or a subdomain. */
@@ -60,8 +57,6 @@ export interface ActorChanges {
   readonly own: { readonly values: ReadonlyMap<string, CellValue>; readonly faults: readonly OwnFault[] };
   /** Tells apart towns of the same name. */
   readonly postcode: string;
-  /** « N/A » over a stored value is refused. Otherwise it clears it. */
-  readonly refusesPlaceholders: boolean;
   /** Adds the actor although another has its name or SIREN. */
   readonly isDistinct: boolean;
   /** Sent by the page: a variant of a known name, or a known website, is asked about too. */
@@ -89,7 +84,6 @@ export function actorFormChanges(form: Form, actor: Edited, lang: Lang): ActorCh
     domains: actor.domains.filter((one) => form.text(domainBox(one)) !== ''),
     own: readOwnAnswers(form, actor, lang),
     postcode: form.text('postcode'),
-    refusesPlaceholders: form.text('_placeholders') === refusePlaceholders._placeholders,
     isDistinct: form.text('distinct') !== '',
     asksDoubts: form.text('asksDoubts') !== '',
     version: form.text('version'),
@@ -120,7 +114,7 @@ export function changedFacts(
       return heldAsIs.has(one) ? { content: one } : [];
     });
     const placeholder = typed?.find((one) => isPlaceholder(one) && !heldAsIs.has(one));
-    if (changes.refusesPlaceholders && placeholder && held.length > 0 && mayBeRemoved(field))
+    if (placeholder && held.length > 0 && mayBeRemoved(field))
       placeholders.push({ field, code: 'NO_VALUE', text: placeholder });
     if (read.length === 0 && !mayBeRemoved(field)) faults.set(field, 'REQUIRED');
     for (const one of read) if ('fault' in one) faults.set(field, one.fault);

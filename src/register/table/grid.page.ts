@@ -74,7 +74,7 @@ async function latestRows(visit: Visit, edits: readonly CellPlace[]): Promise<Ma
 
 const typedCell = z.object({
   column: z.string().max(60),
-  isTyped: z.boolean().optional(),
+  isTyped: z.boolean().default(true),
   text: z.string().transform((text) => unguarded(text.replaceAll('\u0000', '').toWellFormed())),
   seen: z.string().optional(),
 });

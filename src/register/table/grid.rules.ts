@@ -100,7 +100,7 @@ export interface TypedCell {
   readonly text: string;
   /** What the cell showed. If it shows something else now, it is refused. Without it, the cell is overwritten. */
   readonly seen?: string | undefined;
-  /** Somebody typed it, so it is refused if it reads two ways. A copy of another cell is not. */
+  /** Somebody typed it, so it is refused if it reads two ways. False for a paste, which has its own questions, or a copy of another cell. */
   readonly isTyped?: boolean | undefined;
 }
 

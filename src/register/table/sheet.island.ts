@@ -296,7 +296,7 @@ export class Sheet {
         cells: [...entries].map(([column, { text, isTyped, seen }]) => ({
           column,
           text,
-          isTyped,
+          isTyped: isTyped ?? false,
           seen: seen ?? saved?.cells[column],
         })),
       }),

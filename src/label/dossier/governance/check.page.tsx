@@ -4,7 +4,6 @@ import { json } from '#kit/http/answers.ts';
 import type { FormState } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { checksAmbiguityField } from '#kit/tables/ambiguity.ts';
 import { page } from '#kit/ui/page.tsx';
 import { callWords } from '../../calls/messages.ts';
 import { type Call, findCall } from '../../calls/queries.ts';
@@ -96,7 +95,6 @@ function Declaration({ visit, call, wanted, state, variant }: Props) {
   return (
     <form method="get" action={visit.href(`/appels/${call.slug}/gouvernance`)} class="stack no-print">
       <h2>{w.declare}</h2>
-      <input type="hidden" name={checksAmbiguityField} value="yes" />
       <ErrorSummary lang={lang} state={state} sentences={sentences} />
       <SelectField
         name="pour"

@@ -2,7 +2,6 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { typedNumber } from '#kit/base/numbers.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Fault, Form } from '#kit/http/form.ts';
-import { checksAmbiguityField } from '#kit/tables/ambiguity.ts';
 import { type Declared, type Measure, measureIn, measures } from '../../model/call-content.rules.ts';
 import { type GovernanceContent, holderKeys, type SeatGroup } from '../../model/governance.rules.ts';
 
@@ -16,12 +15,10 @@ export interface ReadDeclared {
 export function readDeclared(asked: URLSearchParams, wanted: readonly Measure[], lang?: Lang): ReadDeclared {
   const declared: Partial<Record<Measure, number>> = {};
   const faults: Measure[] = [];
-  const isChecked = asked.has(checksAmbiguityField);
   for (const measure of wanted) {
     const text = (asked.get(measure) ?? '').trim();
     if (text === '') continue;
-    const value =
-      measures[measure].unit === 'yes' ? yesNoNumber(text) : measureIn(text, measure, lang, isChecked);
+    const value = measures[measure].unit === 'yes' ? yesNoNumber(text) : measureIn(text, measure, lang);
     if (value === null || !(value >= 0 && value < 1e9)) faults.push(measure);
     else declared[measure] = value;
   }
