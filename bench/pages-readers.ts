@@ -34,7 +34,6 @@ const ownReaders: Readonly<Record<string, Reader>> = {
 const notPages = [
   '/en-direct',
   '/oembed',
-  '/financements/appels/:slug/inscription/envoi',
   '/connexion/oidc',
   '/connexion/oidc/retour',
   '/sortie/oidc',

@@ -332,11 +332,13 @@ CREATE TABLE funding.de_minimis_basis (
   reason text NOT NULL,
   on_day date NOT NULL,
   at timestamptz NOT NULL,
+  regime text,
   PRIMARY KEY (seq),
   FOREIGN KEY (application_id) REFERENCES funding.application(id),
   CHECK (equivalent_cents >= 0 AND equivalent_cents <= face_cents),
   CHECK (face_cents > 0),
   CHECK (reason <> ''),
+  CHECK (regime IN ('general', 'farming', 'fishing')),
   CONSTRAINT equivalent_of_amount CHECK ((face_cents IS NULL) = (equivalent_cents IS NULL))
 );
 CREATE INDEX de_minimis_basis_application ON funding.de_minimis_basis (application_id);

@@ -34,6 +34,18 @@ onPeople('every protected route stops a person who has no passkey, in both langu
   );
 });
 
+onPeople('whoever has an approved passkey must use it, even where none is required', async (world) => {
+  const { manager, operator } = await payableLoans(world, [1]);
+  await press(manager, 'Préparer l’ordre');
+  const holder = await addKey(operator);
+  await approve(await addKey(await world.enter('mandate/administrator')), holder);
+  const before = (await eventsLike(world, 'order.approved')).length;
+  const asked = (await press(operator, 'Approuver l’ordre')).withStatus(428);
+  assert.equal((await eventsLike(world, 'order.approved')).length, before);
+  await holder.key.submit(operator, asked);
+  assert.equal((await eventsLike(world, 'order.approved')).length, before + 1);
+});
+
 onPeople(
   'a selection is awarded or refused only with the passkey that one application needs',
   async (world) => {

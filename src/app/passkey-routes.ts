@@ -7,7 +7,7 @@ import { type Protection, requirePasskey } from '#people/passkeys/confirmation.p
 /** A selection's preview decides nothing. */
 const isConfirmation = (form: Form): boolean => form.text('confirm') !== '';
 
-/** The POST routes that approve a payment or sign a decision. An instance can require a passkey for them. */
+/** The POST routes that approve a payment or sign a decision. Whoever has an approved passkey must use it for them. */
 export const passkeyProtected: Readonly<Record<string, Protection>> = {
   '/financements/paiements/ordres/:id/approbation': { action: 'approvePayment' },
   '/financements/paiements/selection': {

@@ -1,9 +1,14 @@
 import assert from 'node:assert/strict';
-import { type Fields, rehearsalIbans, rehearsalSirets } from '#funding/example/example.ts';
+import { editDraftQuestionnaire } from '#funding/calls/drafts.actions.ts';
+import { managedDrafts } from '#funding/calls/drafts.queries.ts';
+import { type Fields, played, rehearsalIbans, rehearsalSirets, Stage } from '#funding/example/example.ts';
+import { ok, present } from '#kit/base/result.ts';
+import type { QuestionItem } from '#kit/questionnaire/definition.ts';
+import { mandatesInForce } from '#people/public.ts';
 import { smallPdf } from '../browser/walk.ts';
 import { fills, says } from './funding-steps.ts';
 import { ownProgramme } from './own-programme.ts';
-import { outbox } from './stored.ts';
+import { outbox, storedRow } from './stored.ts';
 import { SeenPage, type Visitor } from './visitor.ts';
 import type { World } from './world.ts';
 
@@ -22,8 +27,35 @@ export const request = {
   attests: 'yes',
 };
 
-/** A programme of its own with one call, open until 30 November 2026. */
-export async function openCall(world: World, changes: Fields = {}, envelope: Fields = {}) {
+/** A required long text, or a required file if its key starts with `d`. */
+export function question(key: string, fr: string): QuestionItem {
+  return {
+    kind: 'question',
+    key,
+    label: { fr, en: fr },
+    required: true,
+    type: key.startsWith('d') ? 'file' : 'long',
+  };
+}
+
+/** Gives Bruno's only draft call these questions, under their own keys. Answers its id. */
+async function setQuestions(world: World, items: readonly QuestionItem[]): Promise<string> {
+  const personId = `${(await storedRow(world, 'people.person', { name: 'Bruno' }))['id']}`;
+  const mandates = await mandatesInForce(world.ctx, personId);
+  const viewer = { personId, name: null, acting: mandates[0] ?? null, mandates };
+  const stage = new Stage(world.ctx);
+  const hand = { ctx: world.ctx, viewer, today: stage.day(0), publicUrl: null };
+  const draft = present((await managedDrafts(hand))[0], 'it was just saved');
+  return played(await editDraftQuestionnaire(hand, draft, stage.sent({}), (held) => ok({ ...held, items })));
+}
+
+/** A programme of its own with one call, open until 30 November 2026. It asks `reply1`, then the `others`. */
+export async function openCall(
+  world: World,
+  changes: Fields = {},
+  envelope: Fields = {},
+  others: readonly QuestionItem[] = [],
+) {
   const programme = await ownProgramme(world);
   const operator = await programme.person('Chloé', ['operator', 'operator']);
   const manager = await programme.person('Bruno', ['fund_manager', 'fund']);
@@ -39,7 +71,7 @@ export async function openCall(world: World, changes: Fields = {}, envelope: Fie
     ...envelope,
   });
   says(opened, 200);
-  const published = await fills(manager, `${opened.path}/appel`, {
+  const fields = {
     titleFr: 'Amorçage',
     descriptionFr: 'Pour les **jeunes** pousses <b>.',
     contact: 'aides@cap.invalid',
@@ -50,9 +82,12 @@ export async function openCall(world: World, changes: Fields = {}, envelope: Fie
     'check-1-textFr': 'Moins de trois ans',
     'track-1-name': 'Tous',
     'track-1-max': '250 000,50',
-    'question-1-textFr': 'Qui sont vos clients ?',
     ...changes,
-  });
+  };
+  says(await fills(manager, `${opened.path}/appel`, { ...fields, act: 'draft' }), 200);
+  const items = [question('1', 'Qui sont vos clients ?'), ...others];
+  const draft = await setQuestions(world, items);
+  const published = await fills(manager, `${opened.path}/appel`, { ...fields, draft });
   says(published, 200, 'Amorçage');
   return { ...programme, manager };
 }

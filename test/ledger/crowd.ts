@@ -69,6 +69,7 @@ export async function crowdVerbs(ctx: Ctx): Promise<Verbs> {
   return {
     propose: verb(proposeTerms.bind(null, manager), (seen) => ({
       ...{ met0: 'yes', met1: 'yes', finalReportOn: later },
+      ...{ interestRate: '0 %', repaidBy: later, repayment: act },
       ...{ 'tranche-1-amount': amount(seen), 'tranche-1-day': day, 'tranche-1-condition': act },
     })),
     award: verb(awardApplication.bind(null, manager), (seen) => ({
@@ -93,7 +94,7 @@ export async function crowdVerbs(ctx: Ctx): Promise<Verbs> {
     ),
     approve: verb(
       (seen, sent) => approveOrder(operator, orderOf(seen), sent),
-      (seen) => ({ seen: `${seen.accounts.at(-1)?.id}` }),
+      (seen) => ({ seen: `${seen.accounts.at(-1)?.id}`, unsigned: 'yes' }),
     ),
     pay: verb(
       (seen, sent) => confirmPayment(operator, orderOf(seen), sent),

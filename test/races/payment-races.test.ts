@@ -21,7 +21,7 @@ function orderJobs(orders: readonly Order[], action: typeof approveOrder, more: 
   return orders.map((order) => ({
     line: { key: order.id, award: order.award },
     action: (hand, sent) => action(hand, order, sent),
-    fields: { seen: order.account.id, ...more },
+    fields: { seen: order.account.id, unsigned: 'yes', ...more },
   }));
 }
 
@@ -43,7 +43,7 @@ test('selections and changes of account from two programs pay each order once, t
         awards.map((one) => one.id),
       ),
     );
-  const paying = { day: manager.today, bankReference: 'REMISE', checksAccount: 'yes' };
+  const paying = { day: manager.today, bankReference: 'REMISE' };
   /** Half of the changes leave before the selection, and half a moment after it. */
   const changeAll = (awards: readonly Application[], first: number) =>
     codesOf(

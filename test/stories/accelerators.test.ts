@@ -334,25 +334,22 @@ async function fiveYears(fund: Fund, earlyEnd: Said): Promise<void> {
 }
 
 onEmpty(
-  'terms without a yearly report ask for none until an amendment, and a program may lower a total',
+  'terms without a yearly report ask for none until an amendment, and a total falls once both sides confirm it',
   async (world) => {
     const { people, goTo } = await openProgramme(world);
     const path = await invest(people, 'ruche', 2_000_000, { yearlyReportOn: '' });
     await goTo('2028-01-10');
     assert.equal((await sqlOn(world, 'select from funding.reminder')).length, 0);
     for (const jobs of ['63', '20']) {
-      await saves(people.ruche, `${path}/rapport`, { said: 'Lu.', jobs, checksTotals: '' });
+      await saves(people.ruche, `${path}/rapport`, { said: 'Lu.', jobs, confirmsFall: 'yes' });
       await saves(people.manager, `${path}/examen`, {
         outcome: 'accepted',
         reasons: 'Lu.',
-        checksTotals: '',
+        confirmsFall: 'yes',
       });
     }
     assert.equal((await figuresIn(world, 2028))['jobs'], 20);
-    for (const change of [
-      { yearlyReportOn: '2028-06-30' },
-      { yearlyReportOn: '', asksYearly: '', stake: '21' },
-    ]) {
+    for (const change of [{ yearlyReportOn: '2028-06-30' }, { stake: '21' }]) {
       await saves(people.manager, `${path}/avenant`, { ...change, reasons: 'Suivi.' });
       const amended = await saves(people.manager, `${path}/approbation-avenant`, { act: 'Avenant' });
       amended.shows(filled(reminderWords.yearly.soon, { day: '2028-06-30' }));

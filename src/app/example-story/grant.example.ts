@@ -1,4 +1,5 @@
 // The team's grant, in the rehearsal's books: from its application to an approved payment order.
+
 import { reviewCopy } from '#funding/agreements/signed-copy.actions.ts';
 import { readOrders } from '#funding/applications/orders.queries.ts';
 import { applicationsById } from '#funding/applications/queries.ts';
@@ -7,11 +8,11 @@ import type { StepAction } from '#funding/applications/step.actions.ts';
 import { acceptAward, awardApplication } from '#funding/awards/award.actions.ts';
 import { fileReport } from '#funding/awards/reports.actions.ts';
 import { reviewReport } from '#funding/awards/review.actions.ts';
-import { type Fields, requestOf, Stage, signedAgreement } from '#funding/example/example.ts';
+import { approvalFields, type Fields, requestOf, Stage, signedAgreement } from '#funding/example/example.ts';
 import { findCall } from '#funding/ledger/envelopes.queries.ts';
 import type { Application } from '#funding/model/application.rules.ts';
 import { stateOf, tranchesNow, waitingReport } from '#funding/model/application-state.rules.ts';
-import { accountInForce, type Order } from '#funding/model/order.rules.ts';
+import type { Order } from '#funding/model/order.rules.ts';
 import { copyState, copyVersion } from '#funding/model/signed-copy.rules.ts';
 import { approveOrder, confirmPayment, prepareOrder } from '#funding/payments/orders.actions.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
@@ -95,7 +96,7 @@ async function orderPayment(visit: Visit, stage: Stage): Promise<void> {
   }
   const order = required(await standingOrder(visit), 'NOT_FOUND');
   if (order.state !== 'prepared') return;
-  const sent = stage.sent({ seen: accountInForce(order.award).id, checked: 'yes' });
+  const sent = stage.sent(await approvalFields(visit.ctx, order.award));
   await accepted(approveOrder(await fundingContext(visit, 'operator'), order, sent));
 }
 

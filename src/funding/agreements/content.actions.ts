@@ -35,7 +35,7 @@ import {
 } from '../model/application.rules.ts';
 import { formatIdentity } from '../model/beneficiary.rules.ts';
 import { callCitation, conditionIn } from '../model/call.rules.ts';
-import { grantEquivalent, isForRegister, suppliedAidNumber } from '../model/de-minimis.rules.ts';
+import { grantEquivalent, isForRegister, regimeOf, suppliedAidNumber } from '../model/de-minimis.rules.ts';
 import type { DocumentContent, SpecialClauses } from '../model/document.rules.ts';
 import {
   type LetterParties,
@@ -241,7 +241,7 @@ export function agreementWithParties(
 function deMinimisSection(award: Award, lang: Lang, day: string): Section | Absent {
   if (award.deMinimisCents === null) return null;
   const say = clausesIn(lang);
-  const { limit, text } = deMinimisOn(day);
+  const { limit, text } = deMinimisOn(day, regimeOf(award));
   const equivalent = grantEquivalent(award, award.proposal.cents);
   const regulation = deMinimisRegulations[text as keyof typeof deMinimisRegulations][lang];
   return [

@@ -247,6 +247,14 @@ export const deMinimisRegulations = {
     fr: 'règlement (UE) 2023/2831 de la Commission du 13 décembre 2023 relatif à l’application des articles 107 et 108 du traité sur le fonctionnement de l’Union européenne aux aides de minimis (JO L, 2023/2831, 15.12.2023)',
     en: 'Commission Regulation (EU) 2023/2831 of 13 December 2023 on the application of Articles 107 and 108 of the Treaty on the Functioning of the European Union to de minimis aid (OJ L, 2023/2831, 15.12.2023)',
   },
+  '1408/2013': {
+    fr: 'règlement (UE) n° 1408/2013 de la Commission du 18 décembre 2013 relatif à l’application des articles 107 et 108 du traité sur le fonctionnement de l’Union européenne aux aides de minimis dans le secteur de l’agriculture (JO L 352 du 24.12.2013, p. 9)',
+    en: 'Commission Regulation (EU) No 1408/2013 of 18 December 2013 on the application of Articles 107 and 108 of the Treaty on the Functioning of the European Union to de minimis aid in the agriculture sector (OJ L 352, 24.12.2013, p. 9)',
+  },
+  '717/2014': {
+    fr: 'règlement (UE) n° 717/2014 de la Commission du 27 juin 2014 concernant l’application des articles 107 et 108 du traité sur le fonctionnement de l’Union européenne aux aides de minimis dans le secteur de la pêche et de l’aquaculture (JO L 190 du 28.6.2014, p. 45)',
+    en: 'Commission Regulation (EU) No 717/2014 of 27 June 2014 on the application of Articles 107 and 108 of the Treaty on the Functioning of the European Union to de minimis aid in the fishery and aquaculture sector (OJ L 190, 28.6.2014, p. 45)',
+  },
   '1407/2013': {
     fr: 'règlement (UE) n° 1407/2013 de la Commission du 18 décembre 2013 relatif à l’application des articles 107 et 108 du traité sur le fonctionnement de l’Union européenne aux aides de minimis (JO L 352 du 24.12.2013, p. 1)',
     en: 'Commission Regulation (EU) No 1407/2013 of 18 December 2013 on the application of Articles 107 and 108 of the Treaty on the Functioning of the European Union to de minimis aid (OJ L 352, 24.12.2013, p. 1)',

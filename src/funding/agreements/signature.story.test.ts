@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { ok } from '#kit/base/result.ts';
 import { press } from '../../../test/harness/bank-steps.ts';
 import { fictitiousIban } from '../../../test/harness/fictitious-numbers.ts';
 import { amends } from '../../../test/harness/follow-up-steps.ts';
@@ -6,12 +7,14 @@ import { acceptsCopy, anotherFile, fills } from '../../../test/harness/funding-s
 import { outbox, storedRows } from '../../../test/harness/stored.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { stepTitles } from '../applications/messages.ts';
+import { planTerms, proposeTerms } from '../applications/request.actions.ts';
+import { stepAction } from '../applications/step.actions.ts';
 import { mailFact } from '../core/mail-facts.messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { repaymentWords } from '../core/repayment.messages.ts';
 import { signatureNames, signatureWords } from '../core/signature.messages.ts';
 import { bulkWords } from '../decisions/messages.ts';
-import { type Project, rehearseCalls, rehearseOrder, Stage } from '../example/example.ts';
+import { type Project, played, rehearseCalls, rehearseOrder, Stage } from '../example/example.ts';
 import { accountInForce } from '../model/order.rules.ts';
 import { applicationsPath, awardsPath, bulkPaths, paymentsPath } from '../model/paths.rules.ts';
 import { selectionPath } from '../model/selection.rules.ts';
@@ -73,13 +76,14 @@ onPeople('a loan without a signed copy is paid only by an approver who is told, 
   assert.equal(box?.hasAttribute('checked'), false);
   await fills(operator, selection.path, { [box?.getAttribute('name') ?? '']: 'yes' });
 
-  await operator.post(`${paymentsPath}/ordres/${posted.id}/approbation`, {
+  const bare = await operator.post(`${paymentsPath}/ordres/${posted.id}/approbation`, {
     seen: accountInForce(posted.award).id,
   });
+  assert.deepEqual(bare.refusals(bankRefusals), { unsigned: 'AGREEMENT_UNSIGNED' });
   const approvals = await storedRows(world, 'funding.approval');
   assert.deepEqual(
     orders.map(({ id }) => approvals.find((one) => one['order_id'] === id)?.['unsigned']),
-    ['confirmed', 'confirmed', 'unconfirmed'],
+    ['confirmed', 'confirmed', undefined],
   );
   (await manager.follow(await manager.get(paymentsPath), paymentWords.send)).shows(signatureNames.missing);
 
@@ -165,11 +169,35 @@ onPeople('a grant that had to be signed needs its amendments signed too', async 
   assert.equal(await state(grown), 'amendment_missing');
 });
 
+/** A proposed loan whose stored terms say nothing of its repayment. */
+async function loanWithoutRepayment(world: World, by: Project['by']): Promise<string> {
+  const [stage, file] = [new Stage(world.ctx), await loan(world, by, 'filed')];
+  const propose = stepAction('propose', async (scene) => {
+    const done = played(await planTerms(scene));
+    const proposal = done.rows?.proposal?.map((row) => ({ ...row, repayment: null })) ?? [];
+    return ok({ ...done, rows: { ...done.rows, proposal } });
+  });
+  const [day, manager] = [stage.day(30), await stage.hand('fund-manager')];
+  const terms = {
+    ...{ met0: 'yes', met1: 'yes', finalReportOn: day },
+    ...{ 'tranche-1-amount': '6000', 'tranche-1-day': day, 'tranche-1-condition': 'Début' },
+  };
+  const bare = await proposeTerms(manager, await stage.application(idOf(file)), stage.sent(terms));
+  assert.deepEqual([...new Set(bare.ok ? [] : bare.refusals.map((one) => one.code))], ['REPAYMENT_REQUIRED']);
+  await stage.step(propose, manager, idOf(file), {
+    ...terms,
+    interestRate: '0 %',
+    repaidBy: day,
+    repayment: 'Texte',
+  });
+  return file;
+}
+
 onPeople(
-  'the pages want a loan’s repayment or its contract, and a released post does without',
+  'a loan’s terms need its repayment or its contract, and stored terms without them are flagged',
   async (world) => {
     await stageOf(world);
-    const file = await loan(world, 1, 'proposed');
+    const file = await loanWithoutRepayment(world, 1);
     const [manager, holder] = [
       await world.enter('mandate/fund-manager'),
       await world.enter('mandate/beneficiary-1'),
@@ -196,7 +224,10 @@ onPeople(
     (await manager.send((await manager.get(`${file}/reedition`)).form(stepTitles.reissue))).withStatus(200);
     assert.match(await lastText(world, 'agreement'), /contrat-secret\.pdf.*Aux start-up/);
 
-    await loan(world, 2, 'awarded');
+    await fills(manager, `${await loanWithoutRepayment(world, 2)}/attribution`, {
+      act: 'Décision 2',
+      reasons: 'Utile.',
+    });
     assert.ok((await lastText(world, 'agreement')).includes(clauses.repaymentNotSet.fr));
 
     const selected = await loan(world, 3, 'filed');
@@ -234,7 +265,7 @@ onPeople(
     await operator.send(approval.form(paymentWords.approve), { unsigned: true });
     (await manager.get(file)).shows(signatureWords.approvals);
 
-    await holder.post(`${file}/compte`, { iban: fictitiousIban(77) });
+    await fills(holder, `${file}/compte`, { iban: fictitiousIban(77) });
     const [order] = await storedRows(world, 'funding.entry', { kind: 'order' });
     const held = mailFact('orderHeld', { amount: BigInt(String(order?.['cents'])), text: '1' });
     assert.ok((await outbox(world)).some((one) => one.body.includes(held.fr)));

@@ -23,7 +23,7 @@ import { type Award, isAward, isImported } from '../model/application.rules.ts';
 import { isKnownByName, legalUnitOf } from '../model/beneficiary.rules.ts';
 import { amendmentWords } from './messages.ts';
 import type { PossibleHolder } from './queries.ts';
-import { unchanged } from './rules.ts';
+import { asksPartners, unchanged } from './rules.ts';
 import { AmendmentCard } from './section.component.tsx';
 
 type Page = FormContent & Pick<ActPage, 'before' | 'button'>;
@@ -36,10 +36,6 @@ function deMinimisQuestion(lang: Lang): Question {
     hint: amendmentWords.deMinimisHint[lang],
     optional: true,
   };
-}
-
-function asksPartners({ instrument, proposal }: Award): boolean {
-  return instrument !== 'grant' || proposal.partners.length > 0;
 }
 
 /** An imported investment has no final report's date, and its stake may not be known yet. */
@@ -76,8 +72,6 @@ export function draftForm(
   return {
     hidden: {
       seen: (application.amendments.at(-1)?.terms ?? application.proposal).id,
-      asksYearly: 'yes',
-      ...(asksPartners(application) && { asksPartners: 'yes' }),
     },
     button: w.saveDraft,
     values: {

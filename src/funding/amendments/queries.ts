@@ -3,6 +3,7 @@ import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { countedWith } from '../applications/queries.ts';
+import { awaitingRegime } from '../applications/regime.queries.ts';
 import { readApplicants } from '../applications/rows.queries.ts';
 import { balancesOn } from '../ledger/entries.queries.ts';
 import { partiesOf } from '../model/amendment.rules.ts';
@@ -57,6 +58,11 @@ export async function amendmentObstacles(
   const { id } = award.call.envelope;
   const { available } = (await balancesOn(ctx, [id], hand.today))(id);
   const amount = change.terms.cents - awardTotals(award).committed;
+  if (
+    (isOtherUnit || amount > 0n) &&
+    (await awaitingRegime(ctx, [{ ...award, ...change.holder }])).length > 0
+  )
+    found.push({ field: null, code: 'REGIME_REQUIRED' });
   if (amount > available) found.push({ field: null, code: 'OVER_ENVELOPE', amount, limit: available });
   return found;
 }

@@ -78,9 +78,12 @@ export function unchanged(award: Award): Change {
   };
 }
 
-/** Only a form that showed the field can remove the duty. */
-function readYearlyDay(read: Reader, { proposal, filedOn }: Award): string | null {
-  if (!read.has('yearlyReportOn')) return read.has('asksYearly') ? null : proposal.yearlyReportOn;
+export function asksPartners({ instrument, proposal }: Award): boolean {
+  return instrument !== 'grant' || proposal.partners.length > 0;
+}
+
+function readYearlyDay(read: Reader, { filedOn }: Award): string | null {
+  if (!read.has('yearlyReportOn')) return null;
   const day = read.day('yearlyReportOn');
   if (day < filedOn) read.object('yearlyReportOn', 'DAY_BEFORE', { day: filedOn });
   return day;
@@ -122,7 +125,7 @@ export function readChange(
       isImported(award) && !read.has('finalReportOn')
         ? award.proposal.finalReportOn
         : nextDay('finalReportOn'),
-    partners: read.has('asksPartners') ? readPartners(read) : award.proposal.partners,
+    partners: asksPartners(award) ? readPartners(read) : [],
     yearlyReportOn: readYearlyDay(read, award),
     repayment: readRepayment(read, form, {
       instrument: award.instrument,

@@ -10,6 +10,7 @@ import {
   mailsTo,
   openCall,
   presses,
+  question,
   request,
   signUp,
 } from '../../../test/harness/applying-steps.ts';
@@ -49,7 +50,7 @@ async function pdfAt(who: Visitor, path: string): Promise<string> {
 }
 
 onEmpty('a start-up signs up, drafts with a colleague, submits, and answers the manager', async (world) => {
-  const { manager } = await openCall(world, { 'document-1-textFr': 'Kbis' });
+  const { manager } = await openCall(world, {}, {}, [question('d1', 'Kbis')]);
   const shown = await world.visitor().get(call);
   says(shown, 200, 'jeunes pousses <b>', 'aides@cap.invalid', 'Qui sont vos clients', 'Kbis');
   assert.ok(shown.body.includes(`href="${call}/inscription"`));
@@ -260,7 +261,6 @@ onEmpty(
       reason: 'Budget {day} revu',
       closesOn: '2026-12-15',
       'track-1-max': '300 000',
-      'question-1-textFr': 'Vos marchés',
     };
     says(
       await fills(bruno, correction, changes, 'v2.pdf'),
@@ -276,7 +276,7 @@ onEmpty(
     says(await world.visitor().get(`${call}?version=1`), 200, 'ancienne version', '250 000,50 €');
     says(await world.visitor().get(`${call}?version=3`), 404);
     says(await fills(lea, form, { ...request, callVersion: '1' }), 422, 'nouvelle version de l’appel');
-    says(await fills(lea, form, { ...request, asked: '280 000' }), 200, 'version 2', 'Vos marchés');
+    says(await fills(lea, form, { ...request, asked: '280 000' }), 200, 'version 2');
     const decided = await fills(bruno, `${first.path}/refus`, decision);
     assert.match(decided.root.querySelector('#decision')?.text ?? '', /Amorçage\s», version 1/);
     says(decided, 200, 'Qui sont vos clients');
@@ -330,7 +330,7 @@ onEmpty('sign-ups are limited, expire, and go through the manager where no mail 
 
 const papers = 'the rules and the receipt are PDFs; a correction does not change the receipt';
 onEmpty(papers, async (world) => {
-  await openCall(world, { 'document-1-textFr': 'Kbis' });
+  await openCall(world, {}, {}, [question('d1', 'Kbis')]);
   assert.match(await pdfAt(world.visitor(), `${call}/reglement.pdf`), /Moins de trois ans.*Kbis/);
   const lea = await signUp(world, 'lea@ondine.invalid');
   const documents = await presses(lea, await lea.get(form), draftWords.saveAndAttach.fr);

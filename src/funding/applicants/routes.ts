@@ -1,8 +1,7 @@
 import type { Route } from '#kit/http/route.ts';
-import { at, everybody, form, those } from '#kit/http/route-line.ts';
+import { at, form, those } from '#kit/http/route-line.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
 import { invitationForm, lateFilingForm, postApproval } from './invitation.page.tsx';
-import { showSignUpSent } from './sign-up.page.ts';
 import { postColleague, removal, showTeam } from './team.page.tsx';
 
 const manager = those(fundingPermissions, 'envelope.manage');
@@ -10,7 +9,6 @@ const applicant = those(fundingPermissions, 'funding.apply');
 const base = '/financements/appels/:slug';
 
 export const applicantRoutes: readonly Route[] = [
-  at('GET', `${base}/inscription/envoi`, everybody(), showSignUpSent),
   at('GET', `${base}/equipe`, applicant, showTeam),
   at('POST', `${base}/equipe`, applicant, postColleague),
   at('POST', `${base}/equipe/retrait`, applicant, removal.postOn(showTeam)),

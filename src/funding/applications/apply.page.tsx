@@ -208,7 +208,7 @@ function applyFields(visit: Visit, applying: Applying): FormField<ApplyValues> {
       .hidden()
       .check((version) => [
         ...(deadline === false ? [{ field: null, code: 'CALL_NOT_OPEN' }] : []),
-        ...(['', String(call.version)].includes(version) ? [] : [{ field: null, code: 'CALL_CHANGED' }]),
+        ...(Number(version || 1) === call.version ? [] : [{ field: null, code: 'CALL_CHANGED' }]),
       ]),
     statements: statementsField(visit, applying, filling),
     documents: ask.note(draftWords.documents, documents),

@@ -245,7 +245,7 @@ export function readTerms(
   return read.result(terms);
 }
 
-/** A post from before these fields existed has none of them. */
+/** A selection's form asks only for the applications that have no terms yet. */
 export function asksRepayment(form: Form): boolean {
   return 'repayment' in form.values;
 }
@@ -260,14 +260,14 @@ interface RepaymentContext {
   readonly mayStayBlank?: boolean;
 }
 
-/** A post without the fields keeps the terms that are held. */
+/** A form that does not ask keeps the terms that are held, if there are any. */
 export function readRepayment(
   read: Pick<FormReader<RepaymentRefusal>, 'has' | 'text' | 'optional' | 'object' | 'sound'>,
   form: Form,
   { instrument, held, earliestEnd, files: [file] = [], mayStayBlank = false }: RepaymentContext,
 ): Repayment | null {
   if (instrument === 'grant') return null;
-  if (!asksRepayment(form)) return held;
+  if (held && !asksRepayment(form)) return held;
   const kept = read.has('dropsContract') ? null : (held?.contract ?? null);
   const repayment = {
     rate: isRepayable(instrument) ? read.optional('text', 'interestRate') : null,

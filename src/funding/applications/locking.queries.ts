@@ -9,6 +9,7 @@ import type { Order } from '../model/order.rules.ts';
 import { readRelatedAccounts } from './accounts.queries.ts';
 import { readOrders } from './orders.queries.ts';
 import { countedIds, countedTogether } from './queries.ts';
+import { awaitingRegime } from './regime.queries.ts';
 import { readSequels } from './rows.queries.ts';
 
 /** An application as it is once nobody else can act on it, and the means to read more. Nothing here can write. */
@@ -20,6 +21,8 @@ export interface Held {
   /** The applications that `ceilingsPassed` counts. */
   readonly counted: () => Promise<Application[]>;
   readonly orders: () => Promise<Order[]>;
+  /** Whether the manager has yet to state its de minimis regime. */
+  readonly awaitsRegime: () => Promise<boolean>;
 }
 
 /** What the queue gives a job. */
@@ -61,6 +64,7 @@ export async function holdApplications(
   const now = (one: Application) => ({ ...one, ...sequelOf(one.id) });
   const counted = countedTogether(db, seen, ids);
   let orders: Order[] | undefined;
+  let withoutRegime: Application[] | undefined;
   let relatedTo: ((award: Application) => RelatedAccount[]) | undefined;
   return (one) => ({
     db,
@@ -70,6 +74,10 @@ export async function holdApplications(
     orders: async () => {
       orders ??= await readOrders({ db }, seen.map(now));
       return orders.filter((order) => order.awardId === one.id);
+    },
+    awaitsRegime: async () => {
+      withoutRegime ??= await awaitingRegime({ db }, seen.map(now));
+      return withoutRegime.some(({ id }) => id === one.id);
     },
     relatedAccounts: async () => {
       relatedTo ??= await readRelatedAccounts({ db }, seen.map(now));

@@ -69,7 +69,7 @@ const columns = `
   ${all(`select on_day as day, id, iban, holder, details, given_by as "givenBy" from funding.bank_account ${its} order by seq`)} as accounts,
   ${one(`select on_day as day, reason, highest_cents as "highestCents", counted_cents as "countedCents"
     from funding.de_minimis_check ${its} order by seq desc limit 1`)} as "deMinimisCheck",
-  ${one(`select on_day as day, reason, added, excluded, instrument, face_cents as "faceCents", equivalent_cents as "equivalentCents"
+  ${one(`select on_day as day, reason, added, excluded, regime, instrument, face_cents as "faceCents", equivalent_cents as "equivalentCents"
     from funding.de_minimis_basis ${its} order by seq desc limit 1`)} as "deMinimisBasis",
   ${all(`select on_day as day, cents, method from funding.valuation ${its} order by on_day, seq`)} as valuations,
   ${all(`select id, kind, said, results, replies, on_day as day, tranche_id as "trancheId", spent_cents as "spentCents", costs, startups,

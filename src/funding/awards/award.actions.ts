@@ -90,6 +90,7 @@ export async function planAward(scene: StepScene, options: DocumentOptions): Pro
   const read = new FormReader<FundingRefusal>(form);
   if (form.text('seen') !== proposal.id) read.object(null, 'CHANGED_MEANWHILE');
   if (awaitsSiret(application)) read.object(null, 'SIRET_AWAITED');
+  if (await scene.awaitsRegime()) read.object(null, 'REGIME_REQUIRED');
   const needsVote = call.rules.demands.includes('committee');
   const vote = needsVote ? await favourableVote({ db }, application, read) : null;
   for (const one of ceilingsPassed(application, proposal, await counted(), hand.today))

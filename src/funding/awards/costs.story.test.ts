@@ -215,8 +215,9 @@ onPeople(
     assert.deepEqual([stateOf(await read(over)), await notices()], ['running', ['30000 notified']]);
     assert.equal(JSON.parse((await world.visitor().get(`/api/v1/awards/${idOf(over)}`)).body).costs, null);
     (await world.visitor().get(over)).lacks(costNames.accepted);
-    const rejection = { 'rejected-1': '1 000', 'why-1': 'Facture en double', reasons: 'Contrôle', shown: '' };
-    says(await fills(manager, `${over}/depenses`, rejection), 200);
+    const rejection = { 'rejected-1': '1 000', 'why-1': 'Facture en double', reasons: 'Contrôle' };
+    const corrected = await fills(manager, `${over}/depenses`, rejection);
+    says(await manager.send(corrected.form(reviewWords.saveCorrection)), 200);
     assert.deepEqual(await notices(), ['30000 abandoned', '90000 notified']);
     const statements = (await documentsOf(world.ctx, idOf(over))).filter(
       (one) => one.kind === 'cost_statement',
@@ -235,7 +236,7 @@ onPeople(
 );
 
 onPeople(
-  'the released form accepts a final report, and leaves the next steps to its program',
+  'a post that leaves out the outcome is shown it, and accepting it opens the recovery',
   async (world) => {
     const stage = new Stage(world.ctx);
     await rehearseCalls(stage);
@@ -244,9 +245,8 @@ onPeople(
     const report = { kind: 'final', said: 'Fini.', spent: '17 000' };
     await fills(await world.enter('mandate/beneficiary-1'), `${file}/rapport`, report, 'factures.pdf');
     const seen = `${(await stage.application(idOf(file))).reports.at(-1)?.id}`;
-    says(await manager.post(`${file}/examen`, { ...accepted, seen, once: 'released-review' }), 200);
-    says(await fills(manager, `${file}/degagement`, { tranche: 'all', act: 'Solde' }), 200);
-    says(await fills(manager, `${file}/recouvrement`, { amount: '4 800', grounds: 'Trop-perçu.' }), 200);
+    const shown = await manager.post(`${file}/examen`, { ...accepted, seen });
+    await manager.send(shown.shows(reviewWords.notSaved).form(stepWords.conclude));
     const award = await stage.application(idOf(file));
     assert.equal(awardTotals(award).committed, 1_500_000n);
     assert.deepEqual(

@@ -1,6 +1,7 @@
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { countedWith } from '../applications/queries.ts';
+import { awaitingRegime } from '../applications/regime.queries.ts';
 import { type CeilingRefusal, ceilingsPassed } from '../calls/ceilings.rules.ts';
 import { favourableVote } from '../committee/queries.ts';
 import { balancesOn } from '../ledger/entries.queries.ts';
@@ -23,6 +24,8 @@ export async function awardObstacle(
   if (call.rules.demands.includes('committee'))
     await favourableVote(ctx, application, { object: (field, code) => obstacles.push({ field, code }) });
   if (awaitsSiret(application)) obstacles.push({ field: null, code: 'SIRET_AWAITED' });
+  if ((await awaitingRegime(ctx, [application])).length > 0)
+    obstacles.push({ field: null, code: 'REGIME_REQUIRED' });
   obstacles.push(...ceilingsPassed(application, proposal, await countedWith(ctx, application), today));
   const { available } = (await balancesOn(ctx, [call.envelope.id], today))(call.envelope.id);
   if (proposal.cents > available)

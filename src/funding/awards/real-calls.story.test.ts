@@ -18,8 +18,8 @@ import { filled } from '../../../test/harness/wording.ts';
 import { onEmpty, type World } from '../../../test/harness/world.ts';
 import { documentWords } from '../agreements/documents.messages.ts';
 import { awardDocument, documentsOf } from '../agreements/queries.ts';
+import { stepWords } from '../applications/messages.ts';
 import { applicationsById } from '../applications/queries.ts';
-import { callValues } from '../calls/form.rules.ts';
 import { callWords } from '../calls/messages.ts';
 import { scheduleWords } from '../calls/schedule.messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
@@ -165,29 +165,19 @@ onEmpty(
     await acceptsCopy(manager, file);
     const spent = { kind: 'final', said: 'Fait.', 'spent.15.l16': '9 000', 'spent.15.l17': '27 000' };
     says(await fills(lea, `${file}/rapport`, spent, 'factures.pdf'), 200);
-    const review = { outcome: 'accepted', reasons: 'Vu.', shown: '' };
+    const review = { outcome: 'accepted', reasons: 'Vu.' };
     const over = await fills(manager, `${file}/examen`, review);
     assert.deepEqual(over.refusals(refusals), { 'rejected-1': 'COST_OVER_CAP' });
     over.shows(filled(fundingRefusals.COST_OVER_CAP, { amount: 100_000n, limit: 800_000n }));
-    says(
-      await fills(manager, `${file}/examen`, { ...review, 'rejected-1': '1 000', 'why-1': 'Plafond' }),
-      200,
-    );
+    const shown = await fills(manager, `${file}/examen`, {
+      ...review,
+      'rejected-1': '1 000',
+      'why-1': 'Plafond',
+    });
+    says(await manager.send(shown.form(stepWords.conclude)), 200);
     assert.partialDeepStrictEqual(awardTotals(await read()), { committed: 1_953_488n, payable: 1_953_488n });
 
-    // A program that does not know the option keeps it.
-    const path = `${call}/modification`;
-    const { paymentRate: _, ...released } = callValues(await findCall(world.ctx, 'amorcage'));
-    const body = new FormData();
-    const fields = {
-      ...released,
-      keepsQuestions: 'yes',
-      reason: 'Prolongé.',
-      closesOn: '2026-12-15',
-      once: 'released-correction',
-    };
-    for (const [name, value] of Object.entries(fields)) body.set(name, value);
-    await manager.raw(path, { method: 'POST', body });
+    await fills(manager, `${call}/modification`, { reason: 'Prolongé.', closesOn: '2026-12-15' });
     assert.partialDeepStrictEqual(await findCall(world.ctx, 'amorcage'), {
       closesOn: '2026-12-15',
       rules: { ownRate: true },

@@ -161,7 +161,7 @@ export function reportForm(reading: StepReading): StepPage {
         <StartupList lang={lang} startups={startups} />
       </>
     ),
-    hidden: { checksTotals: 'yes', ...(filling && { typedIn: lang }) },
+    hidden: filling ? { typedIn: lang } : {},
     values: {
       ...filling?.values,
       kind: keptKind ?? proposedKind(application, today),

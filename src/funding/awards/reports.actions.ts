@@ -29,7 +29,6 @@ function withNamedCount(application: Application, results: Results, named: numbe
   return isListPartial ? results : { startups: named, ...results };
 }
 
-/** Only the page sends `checksTotals`: a program cannot be asked to confirm a fall. */
 function faultsOfTotals(
   { form, application }: Pick<StepScene, 'form' | 'application'>,
   totals: ReportedTotals,
@@ -37,7 +36,7 @@ function faultsOfTotals(
 ): Objection<FundingRefusal>[] {
   if ((totals.results.startups ?? named) < named)
     return [{ field: 'startups', code: 'FEWER_THAN_NAMED', text: `${named}` }];
-  if (form.text('checksTotals') === '' || form.text('confirmsFall') !== '') return [];
+  if (form.text('confirmsFall') !== '') return [];
   return fallingTotals(application, totals).map(({ name }) => ({
     field: name === 'spent' ? spentField(application) : name,
     code: 'TOTAL_FALLS',

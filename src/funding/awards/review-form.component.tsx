@@ -43,7 +43,7 @@ export async function reviewPreview(
   if (!form || !read?.result(null).ok || form.text('seen') !== reviewVersion(report) || outcome.obstacle)
     return { report, outcome, revision: null };
   const isAccepted = step === 'correctCosts' || form.text('outcome') === 'accepted';
-  const hasChanged = isAccepted && !['', outcomeKey(outcome)].includes(form.text('shown'));
+  const hasChanged = isAccepted && form.text('shown') !== outcomeKey(outcome);
   const revision: Revision | null = hasChanged || read.has('calculate') ? { form, isRedrawn: true } : null;
   return { report, outcome, revision };
 }
@@ -157,7 +157,7 @@ function assessmentForm(reading: StepReading, save: string, last: readonly Quest
         {!revision && shown}
       </>
     ),
-    hidden: { seen: reviewVersion(report), shown: outcomeKey(outcome), checksTotals: 'yes' },
+    hidden: { seen: reviewVersion(report), shown: outcomeKey(outcome) },
     questions: [...questions, ...last],
     button: outcome.costs ? [{ label: save }, calculate] : save,
     // A recalculation answers the POST itself, without a redirection.

@@ -22,12 +22,7 @@ import { mailWords } from '../core/mail.messages.ts';
 import { mailFact, reportFacts } from '../core/mail-facts.messages.ts';
 import type { FundingRefusal } from '../core/refusals.messages.ts';
 import { type Application, isAward, type Report } from '../model/application.rules.ts';
-import {
-  awardTotals,
-  correctableReport,
-  tranchesNow,
-  waitingReport,
-} from '../model/application-state.rules.ts';
+import { awardTotals, correctableReport, waitingReport } from '../model/application-state.rules.ts';
 import { reviewVersion } from '../model/costs.rules.ts';
 import { fallingTotals } from '../model/running-totals.rules.ts';
 import { planOverpaymentNotice } from '../recoveries/actions.ts';
@@ -40,7 +35,7 @@ import { type Assessment, outcomeKey, readAssessment } from './settlement.rules.
 export interface Acceptance extends Assessment {
   /** The beneficiary reads them. */
   readonly reasons: string;
-  /** The `outcomeKey` of what the manager saw. Blank: it is not compared. */
+  /** The `outcomeKey` of what the manager saw. The form's page never passes on a blank one. */
   readonly shown?: string;
 }
 
@@ -171,32 +166,17 @@ export const reviewReport = stepAction('review', async (scene) => {
   const outcome = read.choice('outcome', ['accepted', 'returned']);
   const reasons = read.text('reasons', 2000);
   const facts = reportFacts(application, report);
-  const reviewed = {
-    event: 'report.reviewed',
-    rows: { report_review: [{ report_id: report.id, outcome, reasons, on_day: row.on_day, at: row.at }] },
-  } as const;
   if (outcome !== 'accepted')
     return read.result({
-      ...reviewed,
+      event: 'report.reviewed',
+      rows: { report_review: [{ report_id: report.id, outcome, reasons, on_day: row.on_day, at: row.at }] },
       news: { to: ['applicant'], subject: 'reportReturned', says: mailWords.returned, text: reasons, facts },
     });
-  const mustConfirm = read.has('checksTotals') && fallingTotals(application, report).length > 0;
+  const mustConfirm = fallingTotals(application, report).length > 0;
   if (mustConfirm && !read.has('confirmsFall')) read.object('confirmsFall', 'FALL_UNCONFIRMED');
   const typed = read.result({ ...readAssessment(read, report), reasons, shown: form.text('shown') });
-  if (!typed.ok) return typed;
-  if (!isReleasedClosing(application, report, typed.value)) return planAcceptance(scene, report, typed.value);
-  return ok({
-    ...reviewed,
-    elsewhere: (tx: Tx) => publishResults(tx, scene, report),
-    news: { to: ['applicant'], subject: 'reportAccepted', says: mailWords.accepted, text: reasons, facts },
-  });
+  return typed.ok ? planAcceptance(scene, report, typed.value) : typed;
 });
-
-/** A program that posts only the released fields releases the balance or opens a recovery itself, with the requests that follow. */
-function isReleasedClosing(application: Application, report: Report, acceptance: Acceptance): boolean {
-  const hasSchedule = tranchesNow(application).some((one) => one.basis);
-  return report.kind === 'final' && !acceptance.shown && acceptance.rejections.length === 0 && !hasSchedule;
-}
 
 /** A new version of the accepted costs. It replaces the order or the notice that the last one gave. */
 export const correctCosts = stepAction('correctCosts', async (scene) => {

@@ -62,8 +62,6 @@ const uploadingSteps: readonly Step[] = [
   'replyToRecovery',
 ];
 const pdfSteps: readonly Step[] = ['propose', 'amend', 'approveAmendment'];
-/** They took no file when they were released. */
-const plainPostSteps: readonly Step[] = ['changeAccount', 'propose', 'amend'];
 const issuingSteps: readonly Step[] = ['award', 'refuse', 'reissue'];
 const awardingSteps: readonly Step[] = ['propose', 'award'];
 const partySteps: readonly Step[] = ['award', 'reissue', 'amend'];
@@ -133,7 +131,6 @@ export function stepForm(
     refusals: { ...fundingRefusals, ...exclusionRefusals },
     ...(uploadingSteps.includes(step) && { files }),
     ...(pdfSteps.includes(step) && { files: { ...files, maxCount: 1, allowed: ['pdf'] as const } }),
-    takesPlainPost: plainPostSteps.includes(step),
     load: async (visit) => {
       const reading = await readingOf(visit);
       const hand = actionContextOf(visit);

@@ -5,6 +5,7 @@ import { approvedAmendments } from '../model/amendment.rules.ts';
 import {
   type Application,
   type Award,
+  type DeMinimisRegime,
   isAward,
   isImported,
   type Partner,
@@ -14,7 +15,7 @@ import {
 import { awardTotals } from '../model/application-state.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import type { Call, Threshold } from '../model/call.rules.ts';
-import { aidAmount, aidRepaid, countedAid } from '../model/de-minimis.rules.ts';
+import { aidAmount, aidRepaid, countedAid, regimeOf } from '../model/de-minimis.rules.ts';
 import { balancesAfter } from '../model/entry.rules.ts';
 
 /** So many hundredths of a per cent of an amount, rounded down: a ceiling is never passed by rounding. */
@@ -73,11 +74,19 @@ export function reachesThreshold(
 /**
  * The de minimis ceiling on the day of an award: 200,000 € over three fiscal years, taken as calendar years (regulation 1407/2013,
  * art. 3), then from 2024 300,000 € over any three years (regulation 2023/2831, art. 3).
+ * Farming has 20,000 € over three fiscal years, then 50,000 € over any three years (regulation 1408/2013, art. 3, amended by 2024/3118).
+ * Fishing has 30,000 € over three fiscal years (regulation 717/2014, art. 3).
  */
-export function deMinimisOn(day: string) {
+export function deMinimisOn(day: string, regime: DeMinimisRegime = 'general') {
+  const [fiscal, rolling] = [`${Number(day.slice(0, 4)) - 2}-01-01`, addMonths(day, -36)];
+  if (regime === 'fishing') return { limit: 3_000_000n, since: fiscal, text: '717/2014' };
+  if (regime === 'farming')
+    return day < '2024-12-16'
+      ? { limit: 2_000_000n, since: fiscal, text: '1408/2013' }
+      : { limit: 5_000_000n, since: rolling, text: '1408/2013' };
   return day < '2024-01-01'
-    ? { limit: 20_000_000n, since: `${Number(day.slice(0, 4)) - 2}-01-01`, text: '1407/2013' }
-    : { limit: 30_000_000n, since: addMonths(day, -36), text: '2023/2831' };
+    ? { limit: 20_000_000n, since: fiscal, text: '1407/2013' }
+    : { limit: 30_000_000n, since: rolling, text: '2023/2831' };
 }
 
 /** What an award's holder was granted from that day on. An increase and a transfer count from their amendment's date. */
@@ -113,19 +122,24 @@ export interface DeMinimisCount {
  * The de minimis aid that a beneficiary and its linked companies have received apart from this application (regulation 2023/2831,
  * art. 2(2) and 3(2)); null if its call asks for no declaration.
  * A declaration gives no dates, so all of it may still count until three years after it was made.
+ * The general ceiling counts the aid of every regime (art. 5). A lower one leaves out only what is stated to be of another regime.
  */
 export function deMinimisCount(
   application: Application,
   all: readonly Application[],
   day: string,
+  regime: DeMinimisRegime = regimeOf(application),
 ): DeMinimisCount | null {
   const { id, deMinimisCents: declared, deMinimisCheck: check } = application;
   if (declared === null) return null;
-  const { since } = deMinimisOn(day);
+  const { since } = deMinimisOn(day, regime);
   const { standing } = application.call.envelope;
   const linked = all.filter((one) => one.isLinked && one.call.envelope.standing === standing);
   const others = [...ofBeneficiary(application, all), ...linked].filter(
-    (one) => one.id !== id && one.deMinimisCents !== null,
+    (one) =>
+      one.id !== id &&
+      one.deMinimisCents !== null &&
+      (regime === 'general' || (one.deMinimisBasis?.regime ?? regime) === regime),
   );
   const aidOf = (some: readonly Application[]): Cents =>
     sumCents(some.filter(isAward).map((one) => countedAid(one, grantedSince(one, since))));
@@ -145,7 +159,12 @@ export function deMinimisCount(
   };
 }
 
-export type CeilingRefusal = 'OVER_CAP' | 'OVER_DE_MINIMIS' | 'DE_MINIMIS_UNEXPLAINED' | 'NOT_MINORITY';
+export type CeilingRefusal =
+  | 'OVER_CAP'
+  | 'OVER_DE_MINIMIS'
+  | 'DE_MINIMIS_UNEXPLAINED'
+  | 'REGIME_REQUIRED'
+  | 'NOT_MINORITY';
 
 /**
  * The ceilings that count what the beneficiary has already received: the cap of the track, de minimis, the fund's stake (FND-03, FND-06).
@@ -167,9 +186,10 @@ export function ceilingsPassed(
     sumCents(earlier.filter((one) => one.call.id === call.id && one.track === track).map(committed));
   if (maxCents !== null && inTrack > maxCents)
     found.push({ field: null, code: 'OVER_CAP', amount: inTrack, limit: BigInt(maxCents), text: name });
-  const received = deMinimisCount(application, others, day);
-  if (received) {
-    const { limit, text } = deMinimisOn(day);
+  for (const regime of new Set([regimeOf(application), 'general'] as const)) {
+    const received = deMinimisCount(application, others, day, regime);
+    if (!received) break;
+    const { limit, text } = deMinimisOn(day, regime);
     const amount = countedAid(application, terms.cents - aidRepaid(application)) + received.total;
     if (amount > limit) found.push({ field: null, code: 'OVER_DE_MINIMIS', amount, limit, text });
     // No amount: the other declaration may be in an envelope that this manager cannot read.

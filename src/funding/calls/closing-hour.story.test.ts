@@ -11,7 +11,6 @@ import { onEmpty } from '../../../test/harness/world.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { exchangeRefusals } from '../exchanges/messages.ts';
 import { findCall } from '../ledger/envelopes.queries.ts';
-import { callValues } from './form.rules.ts';
 import { callWords } from './messages.ts';
 
 const noon = { closesOn: '2026-11-23', closesAt: '12:00' };
@@ -56,19 +55,13 @@ onEmpty(
     await fills(manager, path, { reason: 'Horaire.', closesAt: '17:30' });
     assert.match((await mailsTo(world, 'societe-1@candidat.invalid')).join(), /17:30/);
 
-    const body = new FormData();
-    const { closesAt: _, ...released } = callValues(await findCall(world.ctx, 'amorcage'));
-    const fields = { ...released, keepsQuestions: 'yes', reason: 'Prolongé.', closesOn: '2026-11-25' };
-    const shown = (await manager.get(path)).root.querySelector('main form [name="once"]');
-    for (const [name, value] of Object.entries({ ...fields, once: shown?.getAttribute('value') ?? '' }))
-      body.set(name, value);
-    await manager.raw(path, { method: 'POST', body });
+    await fills(manager, path, { reason: 'Prolongé.', closesOn: '2026-11-25' });
     assert.partialDeepStrictEqual(await findCall(world.ctx, 'amorcage'), {
       closesOn: '2026-11-25',
       rules: { closesAt: '17:30' },
     });
 
-    // 11:00 in Paris. The page asks before an hour that has passed, and a post without its question does not.
+    // 11:00 in Paris. The page asks before an hour that has passed.
     world.at('2026-11-23T10:00:00Z');
     const hour = async () => (await findCall(world.ctx, 'amorcage')).rules.closesAt;
     const page = (await manager.get(path)).lacks(closingWords.confirmPast);
@@ -85,7 +78,5 @@ onEmpty(
       (await outbox(world, { to: 'societe-1@candidat.invalid', body: closingWords.closed })).length,
       1,
     );
-    await fills(manager, path, { reason: 'Avancé.', closesAt: '8h', closingAsked: '' });
-    assert.equal(await hour(), '08:00');
   },
 );

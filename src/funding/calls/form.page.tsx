@@ -31,7 +31,7 @@ import { CallDrafts } from './drafts.component.tsx';
 import { callDraftWords, callDraftRefusals as refusals } from './drafts.messages.ts';
 import { type CallDraft, type DraftForms, managedDrafts } from './drafts.queries.ts';
 import { CopiedCall, EarlierCalls } from './earlier.component.tsx';
-import { callValues, keepsQuestions } from './form.rules.ts';
+import { callValues } from './form.rules.ts';
 import { callWords } from './messages.ts';
 import { ownFieldsOf } from './own-fields.messages.ts';
 import { callQuestions } from './questions.component.ts';
@@ -150,7 +150,7 @@ const screens = actScreens<Preparing, string, string>({
       ),
       hidden: {
         ...(id !== null && { draft: id }),
-        ...(forms && { ...(source ? { copy: source.slug } : { ready: 'yes' }), [keepsQuestions]: 'yes' }),
+        ...(forms && (source ? { copy: source.slug } : { ready: 'yes' })),
       },
       saved: draft && callValues(draft.call),
       values: draft ? undefined : newCallValues(actionContextOf(visit).today, lang, preparing),

@@ -36,37 +36,6 @@ test('a call stored with rows keeps its keys, its field names and its slots', ()
   );
 });
 
-test('rows replace the numbered questions only, and the call’s own form keeps them all', () => {
-  const rows = questionnaireOf(stored);
-  const added = {
-    kind: 'question',
-    key: '13',
-    label: text('Effectif'),
-    type: 'integer',
-    required: true,
-  } as const;
-  const keysAfter = (fields: Record<string, string>): string[] => {
-    const call = {
-      titleFr: 'A',
-      purpose: 'project',
-      opensOn: '2026-01-01',
-      grant: 'yes',
-      threshold: '0',
-      operator: 'above',
-    };
-    const form = new URLSearchParams({ ...call, 'check-1-textFr': 'B', 'track-1-name': 'C', ...fields });
-    const read = readCall(formOf(form), { ...rows, items: [...rows.items, added], lastKey: 13 });
-    assert.ok(read.ok);
-    return questionnaireOf(read.value.rules).items.map(({ key, label }) => `${key} ${label.fr}`);
-  };
-  assert.deepEqual(keysAfter({ keepsQuestions: 'yes' }), ['1 Clients', '3 Marché', 'd1 Kbis', '13 Effectif']);
-  assert.deepEqual(keysAfter({ 'question-3-textFr': 'Pays', 'document-2-textFr': 'RIB' }), [
-    '3 Pays',
-    '13 Effectif',
-    'd2 RIB',
-  ]);
-});
-
 test('a call needs no eligibility condition', () => {
   const call = { titleFr: 'A', purpose: 'project', opensOn: '2026-01-01', grant: 'yes', 'track-1-name': 'C' };
   const read = readCall(formOf(new URLSearchParams({ ...call, threshold: '0', operator: 'above' })));

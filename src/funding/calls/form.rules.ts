@@ -4,45 +4,18 @@ import { hundredthsText } from '#kit/base/money.ts';
 import { parseHour } from '#kit/dates/parse-hour.ts';
 import { FormReader, rowsMax } from '#kit/forms/form-reader.ts';
 import type { Form } from '#kit/http/form.ts';
-import type { Item, Questionnaire } from '#kit/questionnaire/definition.ts';
+import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import {
   type CallContent,
   type CallRules,
   demands,
   instruments,
   purposes,
-  type ScheduleLine,
   shareRules,
 } from '../model/call.rules.ts';
-import { rowItem, rowKinds } from '../model/questionnaire.rules.ts';
 import { readSchedule, type ScheduleRefusal } from './schedule.rules.ts';
 
-/** Sent by the call's form, which leaves the questions to the questionnaire's editor. */
-export const keepsQuestions = 'keepsQuestions';
-
 export const paymentRates = ['call', 'own'] as const;
-
-/**
- * A program may still send the rows `question-<n>-…` and `document-<n>-…`. Each adds or rewords the question of that number.
- * Without `keepsQuestions`, a number that is not sent is removed.
- */
-function withRows(read: FormReader<string>, held: Questionnaire): Questionnaire {
-  const sent = rowKinds.flatMap((kind) =>
-    read.rows(kind).map((row) =>
-      rowItem(kind, {
-        key: row.slice(kind.length + 1, -1),
-        text: read.said(`${row}text`),
-        optional: read.has(`${row}optional`),
-      }),
-    ),
-  );
-  const kept = held.items.flatMap((item): Item[] => {
-    const row = sent.find(({ key }) => key === item.key);
-    if (row && item.kind === 'question') return [{ ...item, label: row.label, required: row.required }];
-    return read.has(keepsQuestions) || Number(item.key.replace(/^d/, '')) > rowsMax ? [item] : [];
-  });
-  return { ...held, items: [...kept, ...sent.filter(({ key }) => !kept.some((one) => one.key === key))] };
-}
 
 type ClosingRefusal = keyof typeof closingRefusals;
 
@@ -57,10 +30,7 @@ function readClosingHour(read: FormReader<string>, closesOn: string | null): str
 /** A call from its form, with everything that is wrong or contradictory in it (FND-01). */
 export function readCall(
   form: Form,
-  held: Questionnaire = { items: [], rules: [], lastKey: rowsMax },
-  heldSchedule: readonly ScheduleLine[] = [],
-  heldHour?: string,
-  hadOwnRate = false,
+  questionnaire: Questionnaire = { items: [], rules: [], lastKey: rowsMax },
 ) {
   const read = new FormReader<
     'NO_INSTRUMENT' | 'DAY_BEFORE' | 'CAP_UNDER_FLOOR' | ScheduleRefusal | ClosingRefusal
@@ -70,15 +40,10 @@ export function readCall(
   const [opensOn, closesOn] = [read.day('opensOn'), read.optional('day', 'closesOn')];
   if (read.sound('opensOn') && closesOn !== null && closesOn < opensOn)
     read.object('closesOn', 'DAY_BEFORE', { day: opensOn });
-  // A program that knows nothing of closing hours does not remove one.
-  const closesAt = 'closesAt' in form.values ? readClosingHour(read, closesOn) : closesOn && heldHour;
+  const closesAt = readClosingHour(read, closesOn);
   const bound = (field: string) => (read.has(field) ? Number(read.amount(field)) : null);
-  // A program that knows nothing of schedules does not remove one.
-  const sendsSchedule = Object.keys(form.values).some((name) => name.startsWith('schedule-'));
-  const schedule = sendsSchedule ? readSchedule(read) : heldSchedule;
-  const hasOwnRate = read.has('paymentRate')
-    ? read.choice('paymentRate', paymentRates) === 'own'
-    : hadOwnRate;
+  const schedule = readSchedule(read);
+  const hasOwnRate = read.has('paymentRate') && read.choice('paymentRate', paymentRates) === 'own';
   const rules: CallRules = {
     ...(hasOwnRate && { ownRate: true }),
     ...(schedule.length > 0 && { schedule }),
@@ -88,7 +53,7 @@ export function readCall(
     }),
     ...(read.has('contact') && { contact: read.text('contact') }),
     ...(read.has('allowsFounders') && { allowsFounders: true as const }),
-    questionnaire: withRows(read, held),
+    questionnaire,
     instruments: instruments.filter((one) => read.has(one)),
     checklist: read.rows('check').map((row) => read.said(`${row}text`)),
     tracks: read.rows('track', 1).map((row) => {

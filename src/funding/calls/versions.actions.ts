@@ -29,8 +29,7 @@ export async function correctCall(hand: ActionContext, call: Call, sent: Sent): 
     const read = new FormReader<FundingRefusal>(sent.form);
     const reason = read.text('reason', 2000);
     if (!(await holdCall(tx, call, 'no key update'))) read.object(null, 'CALL_CHANGED');
-    const { schedule, closesAt, ownRate } = call.rules;
-    const typed = readCall(sent.form, questionnaireOf(call.rules), schedule, closesAt, ownRate);
+    const typed = readCall(sent.form, questionnaireOf(call.rules));
     if (!typed.ok) {
       const own = read.result(null);
       return refuse(...(own.ok ? [] : own.refusals), ...typed.refusals);
@@ -41,7 +40,6 @@ export async function correctCall(hand: ActionContext, call: Call, sent: Sent): 
     if (closesOn !== call.closesOn && closesOn !== null && closesOn < hand.today)
       read.object('closesOn', 'DAY_BEFORE', { day: hand.today });
     else if (
-      read.has('closingAsked') &&
       !read.has('pastClosing') &&
       isMovedToPast(closingOf(call), closingOf(typed.value), hand.ctx.now())
     )

@@ -16,7 +16,7 @@ import { type Call, callAt } from '../model/call.rules.ts';
 import { callPath } from '../model/paths.rules.ts';
 import { manages } from '../model/rights.rules.ts';
 import { callCrumbs } from './call.component.tsx';
-import { callValues, keepsQuestions } from './form.rules.ts';
+import { callValues } from './form.rules.ts';
 import { toWaiting } from './mailed.component.ts';
 import { callWords } from './messages.ts';
 import { callQuestions } from './questions.component.ts';
@@ -62,7 +62,6 @@ export const correctionForm = actScreens({
       lead: w.correctLead,
       crumbs: callCrumbs(lang, call),
       before: MissingMail({ visit }),
-      hidden: { [keepsQuestions]: 'yes', closingAsked: 'yes' },
       saved: callValues(call),
       questions: [
         { kind: 'long', name: 'reason', label: w.reason, hint: w.reasonHint, lines: 2 },

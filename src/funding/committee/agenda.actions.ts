@@ -120,11 +120,11 @@ export function committeeNotice(today: string, sitting = today): ReturnType<type
   return convocationNotice({ profile: 'association', notice: 'first', sent: today, sitting, newItems: 0 });
 }
 
-/** The page sends `checksNotice`, and refuses a day for which not even an urgent notice can be sent. */
+/** Refuses a day for which not even an urgent notice can be sent. */
 function readMeeting(read: Reader, { ctx, today }: ActionContext) {
   const day = read.day('day');
   if (day < today) read.object('day', 'DAY_PAST');
-  if (read.has('checksNotice') && read.sound('day') && committeeNotice(today, day).urgencyWouldDo === 'no')
+  if (read.sound('day') && committeeNotice(today, day).urgencyWouldDo === 'no')
     read.object('day', 'DAY_TOO_CLOSE', { day: committeeNotice(today).earliest });
   const hour = read
     .text('hour')

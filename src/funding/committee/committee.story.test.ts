@@ -139,12 +139,13 @@ story('new terms join the sitting being prepared, once', async (world) => {
 story('the page refuses a day too close to convene, and a committee’s notice cites no law', async (world) => {
   await constituteCommittee(world, slug);
   await propose(world, '100 000');
-  const manager = await world.enter('mandate/fund-manager');
+  let manager = await world.enter('mandate/fund-manager');
   const form = (await manager.get(`${path}/seance`)).form(committeeWords.refer);
   const today = { day: '2026-11-23', place: 'Salle 1' };
   assert.deepEqual((await manager.send(form, today)).refusals(committeeRefusals), { day: 'DAY_TOO_CLOSE' });
-  const { checksNotice: _, ...released } = form.fields;
-  const committee = (await manager.post(form.action, { ...released, ...today })).withStatus(200);
+  const committee = (await manager.send(form, { ...today, day: '2026-11-25' })).withStatus(200);
+  world.at('2026-11-25T08:00:00Z');
+  manager = await world.enter('mandate/fund-manager');
   (await manager.follow(committee, committeeWords.convene))
     .shows(convocationRefusals.NOTICE_TOO_SHORT, convocationWords.committeeCheckLead)
     .lacks('CGCT', '1901');

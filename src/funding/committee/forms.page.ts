@@ -142,7 +142,7 @@ export const agendaForm = actScreens({
       lead: w.referLead,
       crumbs: committeeCrumbs(envelope, lang),
       closed: files.length === 0 ? whyNone : null,
-      hidden: { draft: draft?.id ?? '', checksNotice: 'yes' },
+      hidden: { draft: draft?.id ?? '' },
       values: { hour: '14:30', ...Object.fromEntries(questions.map((one) => [one.name, 'yes'])) },
       questions: [
         { kind: 'group', name: 'agenda', label: w.files, hint, questions },

@@ -247,6 +247,10 @@ export const fundingRefusals = {
     fr: 'Les aides de minimis atteindraient {amount} sur trois ans ; le plafond est de {limit} (règlement (UE) {text}, art. 3).',
     en: 'De minimis aid would reach {amount} over three years; the ceiling is {limit} (Regulation (EU) {text}, art. 3).',
   },
+  REGIME_REQUIRED: {
+    fr: 'Selon Sirene, l’activité principale de ce bénéficiaire est l’agriculture ou la pêche. Indiquez d’abord le régime de l’aide dans « Modifier le calcul de minimis », sur la page du dossier.',
+    en: 'According to Sirene, this beneficiary’s main activity is farming or fishing. First state the aid’s regime under “Edit the de minimis calculation”, on the application’s page.',
+  },
   DE_MINIMIS_UNEXPLAINED: {
     fr: 'Ce bénéficiaire a déclaré plus d’aides de minimis dans une autre demande, et le plafond de {limit} serait dépassé. Expliquez d’abord l’écart depuis la page du dossier.',
     en: 'This beneficiary declared more de minimis aid in another application, and the ceiling of {limit} would be exceeded. Go to the application’s page and explain the difference first.',

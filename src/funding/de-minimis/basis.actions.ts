@@ -5,7 +5,7 @@ import type { Submitted } from '#kit/fields/submitted.ts';
 import { legalUnitsOf, lockLegalUnits } from '../applications/locking.queries.ts';
 import { holdEnvelopes } from '../ledger/locking.queries.ts';
 import { recordAct } from '../ledger/record.actions.ts';
-import type { Application } from '../model/application.rules.ts';
+import type { Application, DeMinimisRegime } from '../model/application.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import { isCounted } from '../model/de-minimis.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
@@ -13,6 +13,7 @@ import { stopUnlessMayTake } from '../model/rights.rules.ts';
 import type { DeMinimisTables } from './tables.ts';
 
 export interface BasisValues {
+  readonly regime: DeMinimisRegime | null;
   /** Those of the offered legal units that count. */
   readonly counted: readonly string[];
   readonly added: readonly string[];
@@ -21,7 +22,7 @@ export interface BasisValues {
   readonly reason: string;
 }
 
-/** Records which linked companies count, and the gross grant equivalent. `offered` are the linked units that the form listed. */
+/** Records the regime, which linked companies count, and the gross grant equivalent. `offered` are the linked units that the form listed. */
 export function recordBasis(
   context: ActionContext,
   application: Application,
@@ -29,7 +30,7 @@ export function recordBasis(
   sent: Submitted<BasisValues>,
 ): ReturnType<typeof recordAct<'NOT_DE_MINIMIS'>> {
   stopUnlessMayTake(context, application, 'award');
-  const { counted, added, face, equivalent, reason } = sent.values;
+  const { regime, counted, added, face, equivalent, reason } = sent.values;
   return recordAct<'NOT_DE_MINIMIS'>(context, 'envelope.manage', sent, async (tx) => {
     if (!isCounted(application)) return refuse({ field: null, code: 'NOT_DE_MINIMIS' });
     await holdEnvelopes(tx, [application.call.envelope.id]);
@@ -41,6 +42,7 @@ export function recordBasis(
         application_id: application.id,
         added: added.filter((unit) => unit !== legalUnitOf(application)),
         excluded: offered.filter((unit) => !counted.includes(unit) && !added.includes(unit)),
+        regime,
         instrument: application.instrument,
         face_cents: equivalent === null ? null : face,
         equivalent_cents: equivalent,

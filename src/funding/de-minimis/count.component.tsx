@@ -9,7 +9,13 @@ import { countedWith } from '../applications/queries.ts';
 import { deMinimisCount, deMinimisOn } from '../calls/ceilings.rules.ts';
 import { type Application, isAward } from '../model/application.rules.ts';
 import { awaitsSiret, legalUnitOf } from '../model/beneficiary.rules.ts';
-import { faceValue, grantEquivalent, hasGrantEquivalent, isCounted } from '../model/de-minimis.rules.ts';
+import {
+  faceValue,
+  grantEquivalent,
+  hasGrantEquivalent,
+  isCounted,
+  regimeOf,
+} from '../model/de-minimis.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { mayTake, withAnyMandate } from '../model/rights.rules.ts';
 import { countWords } from './messages.ts';
@@ -46,7 +52,11 @@ export async function countNotice({
   const linked = { amount: count.linked, text: [...units].map((unit) => unitName(unit, others)).join(', ') };
   const basis = application.deMinimisBasis;
   const sentences = [
-    worded(countWords.total, { ...deMinimisOn(day), amount: count.total + (equivalent ?? face) }, lang),
+    worded(
+      countWords.total,
+      { ...deMinimisOn(day, regimeOf(application)), amount: count.total + (equivalent ?? face) },
+      lang,
+    ),
     count.linked > 0n && worded(countWords.linked, linked, lang),
     equivalent === null
       ? hasGrantEquivalent(application.instrument) && w.faceValue

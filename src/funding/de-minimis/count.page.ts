@@ -17,7 +17,7 @@ import { applicationPath } from '../model/paths.rules.ts';
 import { stopUnlessMayTake } from '../model/rights.rules.ts';
 import { type BasisValues, recordBasis } from './basis.actions.ts';
 import { countNotice, unitName } from './count.component.tsx';
-import { deMinimisRefusals, countWords as words } from './messages.ts';
+import { deMinimisRefusals, regimeNames, countWords as words } from './messages.ts';
 
 interface Loaded {
   readonly application: Application;
@@ -41,6 +41,7 @@ function fieldsOf({ application, units, awards }: Loaded): FormField<BasisValues
   const isAsked = hasGrantEquivalent(application.instrument);
   return ask
     .group<BasisValues>({
+      regime: ask.choice(words.regime, regimeNames, { hint: words.regimeHint }).optional(),
       counted: ask
         .several(words.counted, units, (unit) => ({ value: unit, label: unitName(unit, awards) }), {
           hint: words.countedHint,
@@ -76,6 +77,7 @@ export const countForm: ActScreens = fieldScreens({
       before: notice,
       closed: isCounted(application) ? null : deMinimisRefusals.NOT_DE_MINIMIS[lang],
       saved: {
+        regime: basis?.regime,
         counted: units.filter((unit) => !basis?.excluded.includes(unit)),
         added: basis?.added,
         face,

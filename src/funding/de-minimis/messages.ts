@@ -46,7 +46,18 @@ export const differenceWords = {
   },
 } as const;
 
+export const regimeNames = {
+  general: { fr: 'Général', en: 'General' },
+  farming: { fr: 'Production agricole primaire', en: 'Primary agricultural production' },
+  fishing: { fr: 'Pêche et aquaculture', en: 'Fishing and aquaculture' },
+} as const;
+
 export const countWords = {
+  regime: { fr: 'Régime de minimis', en: 'De minimis regime' },
+  regimeHint: {
+    fr: 'Celui de l’activité que l’aide finance. Il fixe le plafond, et le règlement que citent les documents.',
+    en: 'That of the activity which the aid funds. It sets the ceiling, and the regulation that documents cite.',
+  },
   title: { fr: 'Calcul de minimis', en: 'De minimis calculation' },
   total: {
     fr: 'Avec cette aide, le total sur trois ans est de {amount}, pour un plafond de {limit} (règlement (UE) {text}, art. 3, § 2).',

@@ -8,7 +8,7 @@ import type { Reading } from '../applications/list.component.tsx';
 import { countedTogether, countedWith } from '../applications/queries.ts';
 import { deMinimisCount, deMinimisOn } from '../calls/ceilings.rules.ts';
 import { type Application, presentName } from '../model/application.rules.ts';
-import { countedAid, faceValue } from '../model/de-minimis.rules.ts';
+import { countedAid, faceValue, regimeOf } from '../model/de-minimis.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { mayTake, oversees, withAnyMandate } from '../model/rights.rules.ts';
 import { countNotice } from './count.component.tsx';
@@ -30,7 +30,10 @@ export async function deMinimisNotice({
   const w = inLang(differenceWords, lang);
   const other = count.higher && oversees(hand, count.higher.call.envelope) ? count.higher : null;
   const own = countedAid(application, faceValue(application));
-  const total = { amount: own + count.total + count.unexplained, limit: deMinimisOn(hand.today).limit };
+  const total = {
+    amount: own + count.total + count.unexplained,
+    limit: deMinimisOn(hand.today, regimeOf(application)).limit,
+  };
   const sentences = [
     worded(differenceWords.here, { amount: declared }, lang),
     other &&

@@ -19,7 +19,7 @@ import { fundingWords, selectionWords } from '../core/messages.ts';
 import { DoneNotice, selectionForm } from '../core/selection.page.tsx';
 import { presentName } from '../model/application.rules.ts';
 import { isKnownByName, legalUnitOf, sirenOf } from '../model/beneficiary.rules.ts';
-import { suppliedAidNumber } from '../model/de-minimis.rules.ts';
+import { regimeOf, suppliedAidNumber } from '../model/de-minimis.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
 import { mayPay } from '../model/order.rules.ts';
 import { applicationPath, deMinimisPath, inBooks } from '../model/paths.rules.ts';
@@ -164,7 +164,11 @@ function columnsOf(
     exported('instrument', names.instrument, (one) => instruments[one.award.instrument][lang]),
     exported('nace', w.sector, (one) => sectors.get(legalUnitOf(one.award))?.code ?? null),
     exported('reglement', w.regulation, (one) =>
-      worded(aidExportNames.reglement.values.name, deMinimisOn(one.award.decision.day), lang),
+      worded(
+        aidExportNames.reglement.values.name,
+        deMinimisOn(one.award.decision.day, regimeOf(one.award)),
+        lang,
+      ),
     ),
     {
       type: 'choice',

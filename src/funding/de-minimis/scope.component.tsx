@@ -23,7 +23,10 @@ export async function scopeNotice(
     exclusion,
     names: counted
       .filter((one) =>
-        possibleExclusions(one.call, classes.get(legalUnitOf(one)) ?? null).includes(exclusion),
+        possibleExclusions(
+          one.call,
+          one.deMinimisBasis?.regime ? null : (classes.get(legalUnitOf(one)) ?? null),
+        ).includes(exclusion),
       )
       .map((one) => presentName(one)),
   }));

@@ -12,6 +12,7 @@ export type DeMinimisTables = {
     added: readonly string[];
     excluded: readonly string[];
     instrument: string;
+    regime: string | null;
     face_cents: bigint | null;
     equivalent_cents: bigint | null;
     reason: string;

@@ -6,6 +6,7 @@ import { payableLoans } from '../../../test/harness/bank-steps.ts';
 import { anotherFile, fills } from '../../../test/harness/funding-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { exported } from '../../../test/harness/list-steps.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
 import { storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { taskButtons } from '../../../test/harness/task-pages.ts';
 import { filled } from '../../../test/harness/wording.ts';
@@ -166,5 +167,33 @@ onPeople(
 
     await saveForm(lead, '/acteurs/beta/modifier', { visibility: 'team' });
     (await world.visitor().get(path)).lacks('Orvanne', closureWords.closed);
+  },
+);
+
+onPeople(
+  'a farm is awarded only once its regime is stated, and under that regime’s ceiling',
+  async (world) => {
+    const { manager, file, award, count } = await withCall(world);
+    await sqlOn(
+      world,
+      `with edition as (
+      insert into sirene.edition (id, kind, title, published_on, filename, sha256, state, rows_read, started_at, ended_at)
+      values (gen_random_uuid(), 'legal_units', 'Essai', '2026-11-01', 'essai.csv', repeat('0', 64), 'read', 1, now(), now()) returning id)
+    insert into sirene.legal_unit (siren, legal_name, naf, naf_nomenclature, state, diffusion, edition_id, usual_names, words)
+    select '${sirens[1]}', 'FERME', '01.13Z', 'NAFRev2', 'active', 'full', id, '{}', '' from edition`,
+    );
+    const first = await file(1, 40_000, 'proposed');
+    assert.deepEqual((await award(first)).refusals(deMinimisRefusals), { _form: 'REGIME_REQUIRED' });
+    await count(first, { regime: 'farming' });
+    (await award(first)).shows(
+      filled(countWords.total, { amount: 4_000_000n, limit: 5_000_000n, text: '1408/2013' }),
+    );
+    assert.match((await manager.download(`${deMinimisPath}.csv`)).toString(), /1408\/2013/);
+
+    const second = await file(1, 10_001, 'proposed');
+    await count(second, { regime: 'farming' });
+    assert.deepEqual((await award(second)).refusals(deMinimisRefusals), isOver);
+    await count(second, { regime: 'general' });
+    (await award(second)).shows(filled(countWords.total, { amount: 5_000_100n, limit: 30_000_000n }));
   },
 );

@@ -18,6 +18,7 @@ import type { DocumentOptions } from '../agreements/content.actions.ts';
 import { withKnownDetails } from '../agreements/parties.queries.ts';
 import { countedTogether } from '../applications/queries.ts';
 import { runJobs } from '../applications/queue.actions.ts';
+import { awaitingRegime } from '../applications/regime.queries.ts';
 import { planTerms } from '../applications/request.actions.ts';
 import { outcomeOf, type StepResult, type StepScene, stepJob } from '../applications/step.actions.ts';
 import { planAward, planRefusal } from '../awards/award.actions.ts';
@@ -184,6 +185,7 @@ export async function previewBulk(
   );
   const linked = new Map(applications.map((one) => [one.id, one]));
   const stored = countedTogether(ctx.db, applications);
+  const withoutRegime = await awaitingRegime(ctx, applications);
   const earlier = new Map<string, Application[]>();
   const counted = async (application: Application): Promise<Application[]> => {
     const all = [
@@ -202,6 +204,7 @@ export async function previewBulk(
       counted: () => counted(application),
       awards: async () => (await counted(application)).filter(isAward),
       orders: async () => [],
+      awaitsRegime: async () => withoutRegime.some(({ id }) => id === application.id),
     };
     const scene = { ...held, hand, application, row, form: bulk.form, files: [], once: '' };
     const planned = await planLine(scene, bulk, line);

@@ -41,6 +41,7 @@ import { publishedCalls } from '../ledger/envelopes.queries.ts';
 import { type Application, isAward } from '../model/application.rules.ts';
 import { awardTotals, isDeclined, isOpenTo, stateOf, steps } from '../model/application-state.rules.ts';
 import { callState, closingOf } from '../model/call.rules.ts';
+import { regimeOf } from '../model/de-minimis.rules.ts';
 import { partyFields, unknownParty } from '../model/parties.rules.ts';
 import { applicationPath, callPath } from '../model/paths.rules.ts';
 import { formWith, previewBulk } from './bulk.actions.ts';
@@ -86,7 +87,11 @@ function limitsOf(
     share !== null && worded(rankingWords.rateMax, { share }, lang),
     cap !== null && worded(rankingWords.cap, { limit: BigInt(cap) }, lang),
     received &&
-      worded(rankingWords.deMinimis, { amount: received.total, limit: deMinimisOn(today).limit }, lang),
+      worded(
+        rankingWords.deMinimis,
+        { amount: received.total, limit: deMinimisOn(today, regimeOf(application)).limit },
+        lang,
+      ),
   ].filter((one) => typeof one === 'string');
 }
 

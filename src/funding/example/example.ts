@@ -9,10 +9,13 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { submitted } from '#kit/fields/submitted.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { type Fault, formOf } from '#kit/http/form.ts';
+import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import { evaluate } from '#kit/questionnaire/evaluate.ts';
 import { mandatesInForce } from '#people/public.ts';
 import { reviewCopy } from '../agreements/signed-copy.actions.ts';
+import { readRelatedAccounts } from '../applications/accounts.queries.ts';
 import { settleDues } from '../applications/deadlines.actions.ts';
+import { readOrders } from '../applications/orders.queries.ts';
 import { applicationsById } from '../applications/queries.ts';
 import { fileApplication, proposeTerms } from '../applications/request.actions.ts';
 import type { StepAction } from '../applications/step.actions.ts';
@@ -28,12 +31,14 @@ import { listFactSheets } from '../facts/queries.ts';
 import { readFactSheets } from '../facts/rules.ts';
 import { recordInKind } from '../in-kind/actions.ts';
 import { findCall, findEnvelope } from '../ledger/envelopes.queries.ts';
+import { checkAccount, warningsVersion } from '../model/account-check.rules.ts';
 import type { Application, Request } from '../model/application.rules.ts';
 import { tranchesNow, waitingReport } from '../model/application-state.rules.ts';
 import { identityOf } from '../model/beneficiary.rules.ts';
-import type { Call } from '../model/call.rules.ts';
+import type { Call, Instrument } from '../model/call.rules.ts';
 import { accountInForce } from '../model/order.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
+import { isRepayable } from '../model/repayment.rules.ts';
 import { copyVersion } from '../model/signed-copy.rules.ts';
 import { approveOrder, confirmPayment, prepareOrder } from '../payments/orders.actions.ts';
 import { importStartups, storeStartups } from '../startups/actions.ts';
@@ -149,6 +154,8 @@ interface RehearsalEnvelope {
   readonly envelope: Fields;
   readonly credits: string;
   readonly calls: readonly Fields[];
+  /** By the call's slug. */
+  readonly questionnaires?: Readonly<Record<string, Questionnaire>>;
 }
 
 /** Two fictitious envelopes and their calls, opened 420 days ago. */
@@ -164,7 +171,9 @@ export async function rehearseCalls(stage: Stage): Promise<void> {
     iban: rehearsalIbans[0],
     promisedFor: stage.day(-390),
   };
-  for (const { envelope: fields, credits, calls } of await rehearsalData<RehearsalEnvelope>('envelopes')) {
+  for (const { envelope: fields, credits, calls, questionnaires } of await rehearsalData<RehearsalEnvelope>(
+    'envelopes',
+  )) {
     const { slug } = played(
       await openEnvelope(operator, stage.sent({ ...shared, ...fields }), fields['slug']),
     );
@@ -176,17 +185,19 @@ export async function rehearseCalls(stage: Stage): Promise<void> {
         stage.sent({ ...act, kind: 'appropriation', from: 'new', amount: credits }),
       ),
     );
-    for (const call of calls)
+    for (const call of calls) {
+      const questionnaire = questionnaires?.[call['slug'] ?? ''];
       played(
         await publishCall(
           manager,
           envelope,
           stage.sent({ ...call, opensOn: act.day, threshold: '23 000', operator: 'above' }),
           null,
-          undefined,
+          questionnaire && { questionnaire },
           call['slug'],
         ),
       );
+    }
   }
 }
 
@@ -225,18 +236,23 @@ export async function rehearseOrder(
   return { id: present(entries.at(-1), 'an order is an entry').id, award };
 }
 
+/** The form of an approver who has read every warning about this award, and confirms. */
+export async function approvalFields(ctx: Ctx, award: Application): Promise<Fields> {
+  const related = (await readRelatedAccounts(ctx, [award]))(award);
+  return {
+    seen: accountInForce(award).id,
+    warnings: warningsVersion(checkAccount(award, await readOrders(ctx, [award]), related)),
+    checked: 'yes',
+    accountReason: 'Compte confirmé par téléphone (fictif)',
+    unsigned: 'yes',
+  };
+}
+
 /** Orders, approves and pays the tranche that is payable. */
 export async function rehearsePayment(stage: Stage, awardId: string, days: number): Promise<void> {
   const operator = await stage.hand('operator', days);
   const order = await rehearseOrder(stage, awardId, days);
-  const { award } = order;
-  played(
-    await approveOrder(
-      operator,
-      order,
-      stage.sent({ seen: accountInForce(award).id, checked: 'yes', unsigned: 'yes' }),
-    ),
-  );
+  played(await approveOrder(operator, order, stage.sent(await approvalFields(stage.ctx, order.award))));
   const paid = { day: operator.today, bankReference: `FICTIF-${order.id.slice(-8)}` };
   played(await confirmPayment(operator, order, stage.sent(paid)));
 }
@@ -247,7 +263,7 @@ export interface Project {
   readonly by: 1 | 2 | 3 | 4;
   readonly call: string;
   readonly title: string;
-  readonly instrument: string;
+  readonly instrument: Instrument;
   /** Euros; one tranche every 180 days. */
   readonly tranches: readonly number[];
   /** When it was filed, in days from today. */
@@ -335,7 +351,11 @@ export async function rehearseProject(stage: Stage, project: Project): Promise<s
     ...{ territory: `Territoire ${2 - (by % 2)} (fictif)`, iban: rehearsalIbans[by], deMinimis: '0' },
     ...{ track: '0', asked: `${asked}`, cost: `${asked * 3}`, attests: 'yes', met0: 'yes', met1: 'yes' },
     ...{ act: `Décision d’essai n° ${by}`, finalReportOn: stage.day(days + 720) },
-    repaidBy: stage.day(days + 1825),
+    ...(isRepayable(instrument) && {
+      interestRate: '0 %',
+      repaidBy: stage.day(days + 1825),
+      repayment: 'Cinq échéances annuelles égales',
+    }),
     ...{ kind: 'tranche', outcome: 'accepted', amount: `${tranches[0]}` },
     ...Object.fromEntries(
       tranches.flatMap((euros, index) => [

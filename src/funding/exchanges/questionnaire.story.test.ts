@@ -181,9 +181,9 @@ onEmpty(
       },
     });
 
-    // A program that sends rows rewords or adds its own questions, and leaves the editor's alone.
-    await fills(manager, `${call}/modification`, { reason: 'Kbis', 'document-1-textFr': 'Kbis' });
-    (await world.visitor().get(call)).shows('Kbis', 'Effectif');
+    // Correcting the call keeps its questions.
+    await fills(manager, `${call}/modification`, { reason: 'Prolongé', closesOn: '2026-12-15' });
+    (await world.visitor().get(call)).shows('Qui sont vos clients', 'Effectif');
     const reworded = await edits(manager, 'question=14', { labelFr: 'Salariés' });
     const [follows = ''] = Object.keys(reworded.refusals(followRefusals));
     const asNew = await manager.send(reworded.form(editorWords.save));
@@ -192,7 +192,7 @@ onEmpty(
     await manager.send((await manager.get(`${editor}?vue=publication`)).form(editorWords.discardNow));
     const read = await manager.get(path);
     read.shows('Effectif', 'Stand', 'devis.pdf');
-    read.lacks('Kbis', 'Texte masqué');
+    read.lacks('Texte masqué');
     assert.match(
       await (await manager.raw('/financements/dossiers.csv')).text(),
       /Effectif,Exportez-vous.*,12,Non,/s,

@@ -219,11 +219,15 @@ interface DeMinimisCheck {
   readonly day: string;
 }
 
+export type DeMinimisRegime = 'general' | 'farming' | 'fishing';
+
 /** How the manager counts an application's de minimis aid. */
 interface DeMinimisBasis {
   /** Legal units to count with the beneficiary, and those not to count although something links them to it. */
   readonly added: readonly string[];
   readonly excluded: readonly string[];
+  /** Null if the manager stated none. */
+  readonly regime: DeMinimisRegime | null;
   /** The gross grant equivalent of `instrument` for `faceCents`, in whole cents as JSON holds them. Both are null if none was given. */
   readonly instrument: Instrument;
   readonly faceCents: number | null;

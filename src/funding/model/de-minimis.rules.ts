@@ -1,5 +1,5 @@
 import { type Cents, sumCents } from '#kit/base/money.ts';
-import { type Application, type Award, isAward } from './application.rules.ts';
+import { type Application, type Award, type DeMinimisRegime, isAward } from './application.rules.ts';
 import { awardTotals } from './application-state.rules.ts';
 import type { Instrument } from './call.rules.ts';
 import { balancesAfter } from './entry.rules.ts';
@@ -32,6 +32,16 @@ export function aidAmount(award: Application): Cents {
 /** It is de minimis aid, or would be once awarded. */
 export function isCounted({ deMinimisCents, decision }: Application): boolean {
   return deMinimisCents !== null && (!decision || decision.outcome === 'awarded');
+}
+
+export function regimeOf({ deMinimisBasis }: Application): DeMinimisRegime {
+  return deMinimisBasis?.regime ?? 'general';
+}
+
+/** The regime that a main activity suggests, from its NACE class. Groups 01.6 and 01.7 are services to farms, and hunting. */
+export function regimeOfActivity(nace: string): DeMinimisRegime {
+  if (/^01\.[1-5]/.test(nace)) return 'farming';
+  return /^03\.[12]/.test(nace) ? 'fishing' : 'general';
 }
 
 /** A grant counts whole, and so does a stake. */

@@ -15,7 +15,7 @@ export interface Approval {
   /** How a shared or changed account was checked. */
   readonly accountReason: string | null;
   readonly day: string;
-  /** Set if the terms had no signed and checked copy. `unconfirmed`: the approver's program was not shown the warning. */
+  /** Set if the terms had no signed and checked copy. `unconfirmed`: a stored approval that was given without the tick. */
   readonly unsigned: 'confirmed' | 'unconfirmed' | null;
   readonly fileId: string | null;
   /** The transfer files that it was taken out of. */

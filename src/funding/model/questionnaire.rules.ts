@@ -4,10 +4,10 @@ import { rowsMax } from '#kit/forms/form-reader.ts';
 import type { QuestionItem, Questionnaire } from '#kit/questionnaire/definition.ts';
 import type { Call, CallRow, CallRules } from './call.rules.ts';
 
-export const rowKinds = ['question', 'document'] as const;
+const rowKinds = ['question', 'document'] as const;
 
-/** A row of the call's form, as a question. Its key is its row number, after a `d` for a document. */
-export function rowItem(kind: (typeof rowKinds)[number], { key, text, optional }: CallRow): QuestionItem {
+/** A row of a call that was stored without a questionnaire, as a question. Its key is its row number, after a `d` for a document. */
+function rowItem(kind: (typeof rowKinds)[number], { key, text, optional }: CallRow): QuestionItem {
   const item = { kind: 'question', label: text, required: !optional } as const;
   return kind === 'question' ? { ...item, key, type: 'long' } : { ...item, key: `d${key}`, type: 'file' };
 }

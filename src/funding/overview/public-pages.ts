@@ -86,7 +86,6 @@ export const fundingPages: PublicPages = {
   ],
   notIndexed: [
     '/financements/appels/:slug/inscription',
-    '/financements/appels/:slug/inscription/envoi',
     '/financements/ecritures/:id',
     '/financements/exports/:slug',
     '/financements/verification',

@@ -5,8 +5,8 @@ import { deliverOutbox } from '#people/outbox/delivery.actions.ts';
 import { smallPdf } from '../../../test/browser/walk.ts';
 import { payableLoans } from '../../../test/harness/bank-steps.ts';
 import { fictitiousIban } from '../../../test/harness/fictitious-numbers.ts';
-import { events, fileOf } from '../../../test/harness/funding-steps.ts';
-import { lastEntries, outbox, storedRows } from '../../../test/harness/stored.ts';
+import { events, fileOf, fills } from '../../../test/harness/funding-steps.ts';
+import { outbox, storedRows } from '../../../test/harness/stored.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { stepTitles } from '../applications/messages.ts';
@@ -81,10 +81,10 @@ onPeople('a shared or changed account is paid only after a second person says wh
   (await manager.get(file)).shows('Même groupe.');
   (await holder.get(file)).lacks('Même groupe.');
 
-  // A change voids the confirmation. The form is posted as released: without a file, and not as an upload.
+  // A change voids the confirmation.
   const confirmation = await open(manager, 'confirm');
   world.at('2026-11-23T09:05:00Z');
-  assert.equal((await holder.post(`${file}/compte`, { iban: fictitiousIban(77) })).status, 200);
+  assert.equal((await fills(holder, `${file}/compte`, { iban: fictitiousIban(77) })).status, 200);
   assert.notEqual(
     (await outbox(world, { body: filled(mailWords.accountChanged, { text: '7760' }) })).length,
     0,
@@ -118,23 +118,18 @@ onPeople('a shared or changed account is paid only after a second person says wh
     approvals.map((one) => one['account_reason']),
     ['Même groupe.'],
   );
-  const uncheckedEvents = async () =>
-    (await lastEntries(world, 200))
-      .filter((one) => one.data['accountChecked'] === false)
-      .map((one) => one.event);
-  assert.deepEqual(await uncheckedEvents(), []);
 
-  // A program posts without the page's markers: it passes, and the journal says that nobody checked.
+  // A post without the page's other hidden fields is asked the same.
   const { seen = '' } = unexplained.form(paymentWords.approve).fields;
-  assert.equal((await operator.post(unexplained.path, { seen })).status, 200);
-  assert.deepEqual(await uncheckedEvents(), ['order.approved']);
-  const secondFile = `/financements/dossiers/${secondAward}`;
+  const bare = await operator.post(unexplained.path, { seen });
+  assert.partialDeepStrictEqual(bare.refusals(bankRefusals), {
+    checked: 'NOT_ATTESTED',
+    accountReason: 'REQUIRED',
+  });
+  await operator.send(bare.form(paymentWords.approve), { checked: true, accountReason: 'Nouvelle banque.' });
   world.at('2026-11-23T09:10:00Z');
-  assert.equal((await holder.post(`${secondFile}/compte`, { iban: fictitiousIban(79) })).status, 200);
+  await fills(holder, `/financements/dossiers/${secondAward}/compte`, { iban: fictitiousIban(79) });
   const payment = { bankReference: 'V2', day: '2026-11-23' };
-  assert.equal(
-    (await manager.post(unexplained.path.replace(/approbation.*/, 'confirmation'), payment)).status,
-    200,
-  );
-  assert.deepEqual(await uncheckedEvents(), ['order.approved', 'payment.confirmed']);
+  const unconfirmed = await manager.post(unexplained.path.replace(/approbation.*/, 'confirmation'), payment);
+  assert.deepEqual(unconfirmed.refusals(bankRefusals), { toFormer: 'ACCOUNT_REPLACED' });
 });

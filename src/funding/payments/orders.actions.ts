@@ -13,7 +13,6 @@ import { mailFact, trancheFactsOf } from '../core/mail-facts.messages.ts';
 import { holdEnvelopes } from '../ledger/locking.queries.ts';
 import { recordAct } from '../ledger/record.actions.ts';
 import {
-  type AccountCheck,
   type AccountWarning,
   checkAccount,
   hasUnseenWarning,
@@ -89,32 +88,16 @@ async function lockedOrder(held: Held, id: string): Promise<Order> {
   );
 }
 
-/** In the journal's entry, when a post without the page's marker passed a warning about the account. */
-const unchecked = { accountChecked: false } as const;
-
-/**
- * On the page, which sends `warnings`, a shared or changed account is confirmed with the box `checked` and a reason. Null when
- * none is needed, and for a program that was never shown the warning.
- */
-function readAccountReason(
-  read: FormReader<BankRefusal>,
-  { warnings, needsReason }: AccountCheck,
-): string | null {
-  if (!needsReason) return null;
-  const isOlderForm = !read.has('warnings') && !read.has('accountReason');
-  const changes = warnings.filter((one) => one.kind === 'changed');
-  if ((!isOlderForm || changes.length > 0) && !read.has('checked')) read.object('checked', 'NOT_ATTESTED');
-  if (!isOlderForm) return read.text('accountReason', 500);
-  // The older form had the box for a change of account only: its sentence is then the reason.
-  return changes.length === warnings.length ? paymentWords.checked.fr : null;
+/** A shared or changed account is confirmed with the box `checked` and a reason. */
+function readAccountReason(read: FormReader<BankRefusal>): string {
+  if (!read.has('checked')) read.object('checked', 'NOT_ATTESTED');
+  return read.text('accountReason', 500);
 }
 
-/** The page sends `signature`, and asks for the box `unsigned`. A post without either is approved, and marked as not warned. */
 function readUnsigned(read: FormReader<BankRefusal>, award: Application): Approval['unsigned'] {
   if (!lacksSignature(award)) return null;
-  if (read.has('unsigned')) return 'confirmed';
-  if (read.has('signature')) read.object('unsigned', 'AGREEMENT_UNSIGNED');
-  return 'unconfirmed';
+  if (!read.has('unsigned')) read.object('unsigned', 'AGREEMENT_UNSIGNED');
+  return 'confirmed';
 }
 
 /**
@@ -136,7 +119,7 @@ export async function approveOrder(
     const account = accountInForce(order.award);
     if (read.optional('text', 'seen') !== account.id) read.object(null, 'CHANGED_MEANWHILE');
     const check = checkAccount(order.award, await held.orders(), await held.relatedAccounts());
-    const warningsDiffer = read.has('warnings') && sent.form.text('warnings') !== warningsVersion(check);
+    const warningsDiffer = sent.form.text('warnings') !== warningsVersion(check);
     const hasNewWarning = warningsDiffer && hasUnseenWarning(check, seenWarnings);
     // The reason that was given for a warning is kept, even if the warning has gone since.
     const needsReason = check.needsReason || (warningsDiffer && read.has('accountReason'));
@@ -145,7 +128,7 @@ export async function approveOrder(
     const approval = {
       order_id: id,
       account_id: account.id,
-      account_reason: readAccountReason(read, { ...check, needsReason }),
+      account_reason: needsReason ? readAccountReason(read) : null,
       unsigned: readUnsigned(read, order.award),
       person_id,
       on_day: hand.today,
@@ -155,7 +138,6 @@ export async function approveOrder(
       outcomeOf(hand, award, sent, {
         event: 'order.approved',
         subject: `funding/entry/${id}`,
-        ...(check.needsReason && approval.account_reason === null && { data: unchecked }),
         rows: { approval: [approval] },
       }),
     );
@@ -163,8 +145,8 @@ export async function approveOrder(
 }
 
 /**
- * Also when the account has changed since: a transfer that was made is a fact, and hiding it would have it made again. The page,
- * which sends `checksAccount`, then asks for the box `toFormer`.
+ * Also when the account has changed since: a transfer that was made is a fact, and hiding it would have it made again.
+ * The box `toFormer` is then required.
  */
 export async function confirmPayment(hand: ActionContext, { id, award }: OrderRef, sent: Sent) {
   stopUnlessMayPay(hand, award);
@@ -173,8 +155,7 @@ export async function confirmPayment(hand: ActionContext, { id, award }: OrderRe
     const code = orderObstacle(hand, order, 'confirm');
     if (code) return refuse({ field: null, code });
     const read = new FormReader<BankRefusal>(sent.form);
-    const isUnchecked = hasAccountChanged(order) && !read.has('toFormer');
-    if (isUnchecked && read.has('checksAccount')) read.object('toFormer', 'ACCOUNT_REPLACED');
+    if (hasAccountChanged(order) && !read.has('toFormer')) read.object('toFormer', 'ACCOUNT_REPLACED');
     if (!read.has('bankReference')) read.object('bankReference', 'BANK_REFERENCE_REQUIRED');
     const [reference, day] = [read.text('bankReference', 140), read.day('day', hand.today)];
     if (day < order.since) read.object('day', 'DAY_BEFORE', { day: order.since });
@@ -182,7 +163,6 @@ export async function confirmPayment(hand: ActionContext, { id, award }: OrderRe
       outcomeOf(hand, award, sent, {
         event: 'payment.confirmed',
         subject: `funding/entry/${id}`,
-        ...(isUnchecked && { data: unchecked }),
         ...paymentOf(order, day, reference),
       }),
     );

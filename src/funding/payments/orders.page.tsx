@@ -42,7 +42,7 @@ import {
 import { inBooks, paymentsPath } from '../model/paths.rules.ts';
 import { oversees, stopIfInterested } from '../model/rights.rules.ts';
 import { nextWaiting } from '../model/selection.rules.ts';
-import { lacksSignature, signatureOf } from '../model/signature.rules.ts';
+import { lacksSignature } from '../model/signature.rules.ts';
 import { AccountLines, AccountNotice } from './account.component.tsx';
 import { accountWords } from './account.messages.ts';
 import { type Accounts, readAccounts } from './account.queries.ts';
@@ -247,14 +247,12 @@ export const approveForm = orderForm('approve', approveOrder, ({ lang }, { award
     hidden: {
       seen: accountInForce(award).id,
       warnings: check ? warningsVersion(check) : '',
-      signature: signatureOf(award),
     },
     questions: [...(check?.needsReason ? ofAccount : []), ...(lacksSignature(award) ? [unsigned] : [])],
   };
 });
 
 export const confirmForm = orderForm('confirm', confirmPayment, (visit, order) => ({
-  hidden: { checksAccount: 'yes' },
   values: { day: actionContextOf(visit).today },
   questions: [
     { kind: 'text', name: 'bankReference', label: fundingWords.bankReference[visit.lang] },

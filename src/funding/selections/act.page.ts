@@ -15,8 +15,6 @@ import type { Line } from './rules.ts';
 export interface Plan extends ShownPlan {
   /** What the form of that one file sends back of what it showed. */
   readonly seen: Readonly<Record<string, string>>;
-  /** An order whose agreement is not signed. */
-  readonly isUnsigned?: boolean;
   readonly action: RowAction;
 }
 

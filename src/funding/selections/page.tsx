@@ -133,12 +133,6 @@ function listPath({ name, ready, leftOut }: Selection): string {
   return award ? inBooks(paymentsPath, award.call.envelope.standing) : paymentsPath;
 }
 
-/** Which rows the page showed as unsigned. That is no part of a row's version, which released posts name. */
-function signatureFields(ready: Selection['ready']): Record<string, string> {
-  const unsigned = ready.filter((one) => one.isUnsigned).map((one) => [lineField('unsigned', one), 'yes']);
-  return { signature: 'shown', ...Object.fromEntries(unsigned) };
-}
-
 function selectionPage(visit: Visit, selection: Selection): ActPage {
   const { lang } = visit;
   const hand = actionContextOf(visit);
@@ -170,7 +164,7 @@ function selectionPage(visit: Visit, selection: Selection): ActPage {
       </>
     ),
     closed: ready.length === 0 ? nothing : null,
-    hidden: { act: name, lines: encodeLines(ready), ...(name === 'approbation' && signatureFields(ready)) },
+    hidden: { act: name, lines: encodeLines(ready) },
     values: { ...values, ...Object.fromEntries(ticked.map((one) => [lineField('row', one), 'yes'])) },
     questions: [
       rowsQuestion({ visit, rows: [...marked, ...ticked], accounts, amountHead: amountHeads[name]?.[lang] }),

@@ -87,17 +87,18 @@ export const approveAct: SelectionAct = {
         ...(check.needsReason && {
           questions: [{ kind: 'text', name: 'reason', label: w.reason, hint: w.reasonHint }],
         }),
-        seen: { seen: check.account.id, warnings: warningsVersion(check) },
-        isUnsigned,
+        // Ticking the row gives its attestation, and `seen` is part of the row's version.
+        seen: {
+          seen: check.account.id,
+          warnings: warningsVersion(check),
+          ...(isUnsigned && { unsigned: 'yes' }),
+        },
         action: (by, sent) => approveOrder(by, order, sent, check.needsReason ? check.warnings : []),
       });
     };
   },
   fields: (read, own, { questions }): Record<string, string> => ({
     ...(questions && { checked: 'yes', accountReason: read.text(own('reason'), 500) }),
-    // As in the form of one order. A post of an earlier release has neither field.
-    ...(read.has('signature') && { signature: 'shown' }),
-    ...(read.has(own('unsigned')) && { unsigned: 'yes' }),
   }),
 };
 
@@ -137,6 +138,5 @@ export const confirmAct: SelectionAct = {
   fields: (read, own, _plan, { today }) => ({
     bankReference: read.text(read.has(own('reference')) ? own('reference') : 'bankReference', 140),
     day: read.day('day', today),
-    checksAccount: 'yes',
   }),
 };

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { draftWords } from '#funding/applications/drafts.messages.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { smallPdf } from '../../../test/browser/walk.ts';
-import { form, openCall, presses } from '../../../test/harness/applying-steps.ts';
+import { form, openCall, presses, question } from '../../../test/harness/applying-steps.ts';
 import { fills } from '../../../test/harness/funding-steps.ts';
 import {
   applicant,
@@ -238,10 +238,9 @@ onEmpty(
 );
 
 onEmpty('no juror, applicant or other manager reads what is not theirs', async (world) => {
-  const { manager, person } = await openCall(world, {
-    'question-2-textFr': 'Votre IBAN',
-    'question-2-optional': 'yes',
-  });
+  const { manager, person } = await openCall(world, {}, {}, [
+    { ...question('2', 'Votre IBAN'), required: false },
+  ]);
   const team = await applicant(world, 1);
   await presses(team, await team.get(form), draftWords.save.fr, { reply2: 'FR76SECRET' });
   const upload = `/financements/brouillons/${(await storedRow(world, 'funding.draft'))['id']}/pieces`;

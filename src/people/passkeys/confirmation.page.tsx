@@ -21,12 +21,16 @@ export interface Protection {
   readonly actionOf?: (form: Form) => keyof typeof protectedActions | null;
   /** For a route that does several things: whether this form needs a passkey. */
   readonly when?: (form: Form, params: Visit['params']) => boolean;
-  /** Even where the instance requires none. */
+  /** Even from a sender who has none, where the instance requires none. */
   readonly always?: boolean;
 }
 
 /** `dispatch` may run one request under several mandates, and its challenge serves once. */
 const confirmed = new WeakSet<Request>();
+
+async function needsPasskey({ ctx, viewer }: Visit): Promise<boolean> {
+  return (await isPasskeyRequired(ctx)) || (await approvedPasskeys(ctx, found(viewer.personId))).length > 0;
+}
 
 /**
  * The only place that enforces passkeys. The route's POST runs once an approved passkey of its sender has signed for this
@@ -36,7 +40,7 @@ export function requirePasskey(route: Route, { action, actionOf, when, always }:
   if (route.method !== 'POST') return route;
   assert(!route.upload, 'a page cannot send files again');
   const screen: Screen = async (visit) => {
-    if (!always && !(await isPasskeyRequired(visit.ctx))) return route.screen(visit);
+    if (!always && !(await needsPasskey(visit))) return route.screen(visit);
     const form = await visit.form();
     if (when && !when(form, visit.params)) return route.screen(visit);
     const fields = fieldsOf(form);

@@ -97,8 +97,8 @@ export const passkeyAdminWords = {
     en: 'Require a passkey for payments and decisions, and approve signatories’ passkeys.',
   },
   notRequired: {
-    fr: 'Aucune clé d’accès n’est exigée pour approuver un paiement ou signer une décision.',
-    en: 'No passkey is required to approve a payment or sign a decision.',
+    fr: 'Aucune clé d’accès n’est exigée pour approuver un paiement ou signer une décision, sauf des personnes qui en ont une validée.',
+    en: 'No passkey is required to approve a payment or sign a decision, except from people who have an approved one.',
   },
   require: { fr: 'Exiger une clé d’accès', en: 'Require a passkey' },
   requireLead: {

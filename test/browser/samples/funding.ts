@@ -9,7 +9,6 @@ export const fundingSamples: Readonly<Record<string, string | null>> = {
   '/financements/appels/:slug/reglement': `${call}/reglement`,
   '/financements/appels/:slug/reglement.pdf': null,
   '/financements/appels/:slug/inscription': `${call}/inscription`,
-  '/financements/appels/:slug/inscription/envoi': `${call}/inscription/envoi`,
   '/financements/appels/:slug/equipe': `${call}/equipe`,
   '/financements/appels/:slug/depot-tardif': `${call}/depot-tardif`,
   '/financements/dossiers/:id/recepisse.pdf': null,
