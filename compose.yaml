@@ -10,7 +10,8 @@ services:
     env_file: .env
     environment:
       PUBLIC_URL: https://${TOTEM_DOMAIN:?set it in .env}
-      DATABASE_URL: postgres://totem@database/totem
+      # Without TLS: the connection stays on this machine, in Compose's own network.
+      DATABASE_URL: postgres://totem@database/totem?sslmode=disable
       # Outside the URL, so that the password may hold any character.
       PGPASSWORD: ${POSTGRES_PASSWORD:?set it in .env}
       # No port is published: only the proxy can reach Totem.

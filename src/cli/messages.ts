@@ -141,14 +141,18 @@ export const commandWords = {
     en: (why: string) => `The database could not be opened: ${why}`,
   },
   databaseTls: {
-    fr: 'Terminez DATABASE_URL par ?sslmode=verify-full&sslrootcert=FICHIER, avec le certificat d’autorité de l’hébergeur. S’il n’en fournit pas, PGSSLMODE=no-verify chiffre la connexion sans vérifier le serveur.',
-    en: 'End DATABASE_URL with ?sslmode=verify-full&sslrootcert=FILE, naming the host’s authority certificate. If it gives none, PGSSLMODE=no-verify encrypts the connection without checking the server.',
+    fr: 'Terminez DATABASE_URL par ?sslmode=verify-full&sslrootcert=FICHIER, avec le certificat d’autorité de l’hébergeur. S’il n’en fournit pas, PGSSLMODE=no-verify chiffre la connexion sans vérifier le serveur. Pour un serveur sans TLS, sur un réseau privé, ?sslmode=disable envoie tout en clair.',
+    en: 'End DATABASE_URL with ?sslmode=verify-full&sslrootcert=FILE, naming the host’s authority certificate. If it gives none, PGSSLMODE=no-verify encrypts the connection without checking the server. For a server without TLS, on a private network, ?sslmode=disable sends everything unencrypted.',
   },
   migrated: {
     fr: (applied: number, already: number) =>
       `Base à jour : ${applied} migration(s) appliquée(s), ${already} déjà là.`,
     en: (applied: number, already: number) =>
       `Database up to date: ${applied} migration(s) applied, ${already} already there.`,
+  },
+  exampleRefused: {
+    fr: 'Ce site a de vrais comptes, et l’exemple ne pourrait plus en être retiré. Rien n’a été modifié. Installez l’exemple dans un autre dossier (--data) ou une autre base (DATABASE_URL).',
+    en: 'This site has real accounts, and the example could never be removed from it. Nothing was changed. Install the example in another folder (--data) or another database (DATABASE_URL).',
   },
   exampleLoaded: { fr: 'L’exemple est en place.', en: 'The example is in place.' },
   intact: {
@@ -181,9 +185,11 @@ Commandes
   start            sert le programme sur http://localhost:3000
       --port N       autre port (0 : un port libre)      --host H   adresse d'écoute (localhost)
       --empty        premier démarrage sans l'exemple : affiche le lien d'installation de votre site
+                     (par défaut avec DATABASE_URL ou une adresse publique)
       --temporary-disk  l'hébergeur vide le disque à chaque redémarrage : signale ce qui serait perdu
+      --behind-proxy  seul un proxy du réseau privé joint Totem : il indique l'adresse de chaque visiteur
       --administrator ADRESSE  nomme un administrateur et affiche son lien de connexion
-      --demo         ouvre la démonstration aux autres machines (sinon : en local seulement)
+      --demo         installe l'exemple et ouvre la démonstration aux autres machines (sinon : en local seulement)
   sign-in-link ADRESSE  affiche le lien de connexion d'une personne et ses liens non distribués ; noté au journal
   token create ADRESSE --scope read|write  crée un jeton d'API et l'affiche : --name NOM, --days N (90)
   token list [ADRESSE], token revoke ID    liste les jetons, en révoque un
@@ -255,9 +261,11 @@ Commands
   start            serves the program on http://localhost:3000
       --port N       another port (0: a free one)        --host H   listening address (localhost)
       --empty        first start without the example: prints the link that sets up your site
+                     (the default with DATABASE_URL or a public address)
       --temporary-disk  the host empties its disk at each restart: warns of what would be lost
+      --behind-proxy  only a proxy on the private network reaches Totem: it gives each visitor's address
       --administrator ADDRESS  appoints an administrator and prints their sign-in link
-      --demo         opens the demo to other machines (otherwise: local only)
+      --demo         installs the example and opens the demo to other machines (otherwise: local only)
   sign-in-link ADDRESS  prints a person's sign-in link and their undelivered links; recorded in the journal
   token create EMAIL --scope read|write  creates an API token and prints it: --name NAME, --days N (90)
   token list [EMAIL], token revoke ID    lists the tokens, revokes one

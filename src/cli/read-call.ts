@@ -16,6 +16,7 @@ import type { DiffCall } from './commands/register-diff.ts';
 import type { LookupCall } from './commands/register-lookup.ts';
 import type { RestoreCall } from './commands/restore.ts';
 import type { BundleCall } from './commands/verify-bundle.ts';
+import { serverUrlOf } from './database-url.ts';
 
 /** One call of the command line, read and checked: what is wrong with it is kept in `faults`, all at once. */
 export interface Call {
@@ -23,7 +24,10 @@ export interface Call {
   readonly lang: Lang;
   readonly json: boolean;
   readonly help: boolean;
+  /** `--empty` or its variable was given. */
   readonly empty: boolean;
+  /** At a first start. */
+  readonly installsExample: boolean;
   readonly out: string;
   /** `--out` without its default. */
   readonly backupFile: string | null;
@@ -125,6 +129,7 @@ const options = {
   demo: { type: 'boolean' },
   empty: { type: 'boolean' },
   'temporary-disk': { type: 'boolean' },
+  'behind-proxy': { type: 'boolean' },
   json: { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
 } as const;
@@ -174,7 +179,7 @@ export function readCall(args: readonly string[], env: Environment): Call {
     lang: lang === 'en' || lang === 'fr' ? lang : languageOf(env),
     json: values['json'] === true,
     help: values['help'] === true,
-    empty: (readSwitch('TOTEM_EMPTY', env['TOTEM_EMPTY'], faults) ?? false) || values['empty'] === true,
+    ...contentOf(env, host, values, faults),
     out: out ?? './export',
     backupFile: out,
     restore: restoreOf(text, values['from-bucket'] === true, faults),
@@ -198,6 +203,7 @@ export function readCall(args: readonly string[], env: Environment): Call {
       ...exposureOf(env, host, values['demo'] === true),
       basemap: env['TOTEM_BASEMAP'] ? resolve(env['TOTEM_BASEMAP']) : null,
       smtpOAuth: readMailOAuth(env, faults),
+      trustedProxies: trustedProxiesOf(env, host, values['behind-proxy'] === true, faults),
       ...operationOf(env, faults),
       ...bucketsOf(env, faults),
       oidc: readOidcSettings(env, faults),
@@ -260,12 +266,6 @@ function storageOf(
   };
 }
 
-/** Platforms set the URL themselves, some with `sslmode=prefer`, which the driver reads as `verify-full` whatever PGSSLMODE says. */
-function serverUrlOf(env: Environment, url: string | undefined): string | null {
-  if (!url) return null;
-  return env['PGSSLMODE'] === 'no-verify' ? url.replace(/(?<=[?&]sslmode=)prefer(?=&|$)/, 'no-verify') : url;
-}
-
 function exposureOf(
   env: Environment,
   host: string,
@@ -273,9 +273,40 @@ function exposureOf(
 ): Pick<Settings, 'publicUrl' | 'smtpUrl' | 'mailFrom' | 'demo' | 'publicDemo'> {
   const smtpUrl = env['SMTP_URL'] || null;
   const publicUrl = env['PUBLIC_URL']?.replace(/\/+$/, '') || null;
-  const local = isLoopback(host) && (publicUrl === null || isLoopbackUrl(publicUrl));
   const mailFrom = env['MAIL_FROM'] || defaultSender(env['PUBLIC_URL'] || null);
-  return { publicUrl, smtpUrl, mailFrom, publicDemo, demo: smtpUrl === null && (local || publicDemo) };
+  const demo = smtpUrl === null && (isLocalSite(env, host) || publicDemo);
+  return { publicUrl, smtpUrl, mailFrom, publicDemo, demo };
+}
+
+function isLocalSite(env: Environment, host: string): boolean {
+  return isLoopback(host) && (!env['PUBLIC_URL'] || isLoopbackUrl(env['PUBLIC_URL']));
+}
+
+/** The example cannot be removed, so a site that others can reach, or that has a database server, gets it only on request. */
+function contentOf(
+  env: Environment,
+  host: string,
+  given: Readonly<Record<string, unknown>>,
+  faults: string[],
+): Pick<Call, 'empty' | 'installsExample'> {
+  const variable = readSwitch('TOTEM_EMPTY', env['TOTEM_EMPTY'], faults);
+  const empty = variable === true || given['empty'] === true;
+  const isTrial = isLocalSite(env, host) && !env['DATABASE_URL'];
+  return { empty, installsExample: !empty && (isTrial || given['demo'] === true || variable === false) };
+}
+
+/** Only a program on this machine reaches a loopback address, so what it says of a visitor is believed. */
+function trustedProxiesOf(
+  env: Environment,
+  host: string,
+  isBehindProxy: boolean,
+  faults: string[],
+): string[] {
+  const named = (env['TRUSTED_PROXIES'] ?? '').split(/[\s,]+/).filter(Boolean);
+  for (const range of named) if (!isProxyRange(range)) faults.push(`TRUSTED_PROXIES ${range}`);
+  if (named.length > 0) return named;
+  if (isBehindProxy) return ['loopback', 'uniquelocal'];
+  return isLoopback(host) ? ['loopback'] : [];
 }
 
 function operationOf(
@@ -283,7 +314,6 @@ function operationOf(
   faults: string[],
 ): Pick<
   Settings,
-  | 'trustedProxies'
   | 'webhookAllow'
   | 'networkAllow'
   | 'metrics'
@@ -295,8 +325,6 @@ function operationOf(
   | 'mailLimits'
   | 'visitorWaitMs'
 > {
-  const trustedProxies = (env['TRUSTED_PROXIES'] ?? '').split(/[\s,]+/).filter(Boolean);
-  for (const range of trustedProxies) if (!isProxyRange(range)) faults.push(`TRUSTED_PROXIES ${range}`);
   const webhookAllow = (env['TOTEM_WEBHOOK_ALLOW'] ?? '').split(/[\s,]+/).filter(Boolean);
   for (const range of webhookAllow) if (!isProxyRange(range)) faults.push(`TOTEM_WEBHOOK_ALLOW ${range}`);
   const networkAllow = (env['TOTEM_NETWORK_ALLOW'] ?? '').split(/[\s,]+/).filter(Boolean);
@@ -323,7 +351,6 @@ function operationOf(
     ...(wait !== null && { visitorWaitMs: Number(wait) }),
     tokenRateLimit: rate === null ? undefined : Number(rate),
     timestampUrl,
-    trustedProxies,
     webhookAllow,
     networkAllow,
     metrics: port === null ? null : { port: Number(port), host: env['METRICS_HOST'] || 'localhost' },

@@ -126,7 +126,8 @@ export async function runCommand(call: Call, around: Surroundings): Promise<Exit
     if (code === 'EADDRINUSE') return fail(io, 3, 'PORT_IN_USE', w.portInUse(port ?? call.settings.port));
     // The stack, with NODE_DEBUG=totem.
     debuglog('totem')('%O', error);
-    const isTlsFault = call.settings.databaseUrl !== null && /certificate|no encryption/.test(message);
+    const isTlsFault =
+      call.settings.databaseUrl !== null && /certificate|no encryption|support SSL/.test(message);
     const advice = isTlsFault ? `. ${w.databaseTls}` : '';
     return fail(io, 1, 'FAILED', w.databaseUnreachable(message || String(code)) + advice);
   }

@@ -2,6 +2,7 @@ import { type AppParts, contextOf, createServedApp } from '#app/app.ts';
 import { publicPages } from '#app/public-pages.ts';
 import type { Settings } from '#app/settings.ts';
 import { recurringTasks } from '#app/tasks.ts';
+import { journalHead } from '#journal/public.ts';
 import { Scheduler } from '#journal/scheduler/actions.ts';
 import { addressIn, inLang } from '#kit/base/i18n.ts';
 import { within } from '#kit/base/within.ts';
@@ -10,12 +11,12 @@ import { smtpMailer } from '#kit/context/mail.ts';
 import { mailWarnings } from '#kit/context/mail-settings.ts';
 import { nobody } from '#kit/context/viewer.ts';
 import { wallClock } from '#kit/dates/clock.ts';
-import { databaseAnswers as isAnswering } from '#kit/db/database.ts';
+import { databaseAnswers as isAnswering, readOnly } from '#kit/db/database.ts';
 import { gatherAssets } from '#kit/http/assets.ts';
 import type { Basemap } from '#kit/http/basemap.ts';
 import { jobsOf } from '#kit/jobs/job-list.ts';
 import { usualVisitorWaitMs } from '#kit/jobs/slow-pages.ts';
-import { connectLive } from '#kit/live/relay.ts';
+import { connectLive, type LiveConnection } from '#kit/live/relay.ts';
 import { type NetworkOrder, runNetworkOrder } from '#network/members/orders.actions.ts';
 import { createIdentityProvider } from '#people/oidc/provider.gateway.ts';
 import { countMail } from '#people/outbox/failures.queries.ts';
@@ -56,6 +57,7 @@ interface ServeOptions {
   readonly firstStart: FirstStart;
   readonly basemap: Basemap | null;
   readonly empty: boolean;
+  readonly installsExample: boolean;
   readonly administrator: string | null;
   readonly mode: ChosenMode | null;
   readonly untilStopped: () => Promise<void>;
@@ -72,7 +74,7 @@ export async function serve(settings: Settings, io: Io, options: ServeOptions): 
   const content = await oneAtATime(home, () => prepare(home, settings, io, options));
   const hosted = await checkHosting(home, settings, io, content === 'example', storeWarning);
   const log = createLog(settings.logLevel, io.err);
-  const relay = await connectLive(settings.databaseListenUrl ?? settings.databaseUrl, home.database, log);
+  const relay = await connectRelay(home, settings, log);
   const onlineRegister = onlineRegisterOf(settings, onlinePatience);
   const parts: AppParts = {
     database: home.database,
@@ -136,6 +138,11 @@ export async function serve(settings: Settings, io: Io, options: ServeOptions): 
   await home.close();
   await basemap?.close();
   return 0;
+}
+
+function connectRelay({ database }: Home, settings: Settings, log: AppParts['log']): Promise<LiveConnection> {
+  const lastWrite = (): Promise<string> => journalHead({ db: readOnly(database) });
+  return connectLive(settings.databaseListenUrl ?? settings.databaseUrl, { database, lastWrite, log });
 }
 
 /** Logs the problems found at start, and answers the check for later ones. */
@@ -289,11 +296,11 @@ async function prepare(
   home: Home,
   settings: Settings,
   io: Io,
-  { empty, mode, firstStart }: ServeOptions,
+  { empty, installsExample, mode, firstStart }: ServeOptions,
 ): Promise<'example' | 'own'> {
   const w = inLang(commandWords, io.lang);
   const before = await instanceContent(home.database);
-  const content = before ?? (empty ? 'own' : 'example');
+  const content = before ?? (installsExample ? 'example' : 'own');
   if (empty && content === 'example') io.err(w.emptyIgnored);
   if (content === 'example') await installExample(home, settings, io, before === null, firstStart);
   else await prepareSigningKey(home, settings, io);

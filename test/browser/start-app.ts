@@ -64,6 +64,9 @@ const surroundings =
 /** Tests count on the example's team having no member, event, survey or report. Pass `true` in `env` for what users get. */
 export const withoutExampleYear = { TOTEM_EXAMPLE_YEAR: 'false' } as const;
 
+/** A first start on a server, or at a public address, installs the example only on request. `--empty` overrides this. */
+const withExample = { TOTEM_EMPTY: 'false' } as const;
+
 /** What a test sees must not depend on how busy the machine is. */
 const withoutWaitingPage = { TOTEM_VISITOR_WAIT_MS: '0' } as const;
 
@@ -99,6 +102,7 @@ export async function startApp(
       cwd: options.cwd ?? root,
       env: {
         ...cleanEnvironment(),
+        ...withExample,
         ...withoutExampleYear,
         ...withoutWaitingPage,
         ...own?.env,

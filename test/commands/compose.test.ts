@@ -36,6 +36,7 @@ test('compose.yaml asks for its two variables, then gives Totem and the proxy va
     [totem.environment.PGPASSWORD, database.environment.POSTGRES_PASSWORD],
     ['a/b@c#d', 'a/b@c#d'],
   );
+  assert.equal(settings.databaseUrl, 'postgres://totem@database/totem?sslmode=disable');
   assert.deepEqual([totem.ports, database.ports], [undefined, undefined]);
 
   const config = ['--config', proxy.volumes[0].source];

@@ -230,6 +230,17 @@ test('while the server holds the folder, only a command that can use a new folde
   assert.equal((await totem('example load', { TOTEM_DATA })).err, commandWords.folderInUse.fr(TOTEM_DATA));
 });
 
+test('a first start on a server is empty, and the example is refused once it has an account', async (t) => {
+  if (!server) return t.skip('no PostgreSQL server here');
+  const site = new Site(t);
+  const env = { DATABASE_URL: await freshDatabase(server), TOTEM_EMPTY: '' };
+  await site.restart(env);
+  await site.setUp();
+  const refused = await totem('example load', env);
+  assert.deepEqual([refused.code, refused.err], [3, commandWords.exampleRefused.fr]);
+  (await site.admin.get('/acteurs')).lacks('Minalogic');
+});
+
 test('TOTEM_EMPTY is true or false, and PGSSLMODE=no-verify overrides sslmode=prefer only', () => {
   const empty = (value: string): unknown[] => {
     const call = readCall(['start'], { TOTEM_EMPTY: value });

@@ -123,7 +123,9 @@ test('the commands of the Procfile and of the Dockerfile build and start an empt
 
   shell('npm run build');
   const [node, program = '', command, ...options] = procfileWords();
-  assert.deepEqual([node, command, readCall(options, {}).settings.host], ['node', 'start', '0.0.0.0']);
+  const { host, trustedProxies } = readCall(options, {}).settings;
+  assert.deepEqual([node, command, host], ['node', 'start', '0.0.0.0']);
+  assert.ok(trustedProxies.includes('uniquelocal'));
   await (await serve(program, options, {})).stop();
   assert.equal(existsSync(join(folder, '.builds')), false, 'the start built nothing');
 

@@ -1,4 +1,4 @@
-import { gzipSync } from 'node:zlib';
+import { brotliCompressSync, gzipSync } from 'node:zlib';
 
 // A parquet file of optional texts, written from its specification (apache/parquet-format: thrift compact protocol, data
 // pages of version 1, plain values): small enough to read, and made by other hands than the reader under test.
@@ -63,11 +63,14 @@ function pageOf(values: readonly (string | null)[]): Buffer {
   return Buffer.concat([size, Buffer.from(levels), ...plain]);
 }
 
-/** The file, gzipped page by page, in groups of `groupRows` rows. */
+const codecs = { gzip: { id: 2, pack: gzipSync }, brotli: { id: 4, pack: brotliCompressSync } };
+
+/** The file, compressed page by page, in groups of `groupRows` rows. */
 export function parquetOf(
   columns: readonly string[],
   rows: readonly Readonly<Partial<Record<string, string>>>[],
   groupRows: number,
+  codec: keyof typeof codecs = 'gzip',
 ): Uint8Array {
   const pieces: Buffer[] = [Buffer.from('PAR1')];
   let offset = 4;
@@ -76,7 +79,7 @@ export function parquetOf(
     const group = rows.slice(from, from + groupRows);
     const chunks = columns.map((column): Field[] => {
       const page = pageOf(group.map((row) => row[column] || null));
-      const packed = gzipSync(page);
+      const packed = codecs[codec].pack(page);
       const head = Buffer.from(
         struct([
           [1, 'i32', 0],
@@ -101,7 +104,7 @@ export function parquetOf(
         [1, 'i32', 6],
         [2, 'i32s', [0, 3]],
         [3, 'texts', [column]],
-        [4, 'i32', 2],
+        [4, 'i32', codecs[codec].id],
         [5, 'i64', group.length],
         [6, 'i64', head.length + page.length],
         [7, 'i64', head.length + packed.length],

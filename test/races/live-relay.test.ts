@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, type TestContext, test } from 'node:test';
 import { setTimeout as wait } from 'node:timers/promises';
+import { journalHead } from '#journal/public.ts';
 import { record } from '#journal/record.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -41,8 +42,11 @@ async function startProcess(t: TestContext, { pool = true, answerMs = 20_000 } =
   const logged: unknown[] = [];
   const { live, close } = await connectLive(
     url.href,
-    openDatabase(own ?? source),
-    (line) => logged.push(line['msg']),
+    {
+      database: openDatabase(own ?? source),
+      lastWrite: async () => '',
+      log: (line) => logged.push(line['msg']),
+    },
     { checkMs: 40, answerMs },
   );
   t.after(async () => {
@@ -87,6 +91,29 @@ test('an action tells the other process with its commit, once, and a refused one
     [one.live.version('test/done'), two.live.version('test/done'), two.live.version('last')],
     [own + 1, other + 1, other + 2],
   );
+});
+
+test('where LISTEN hears nothing, the relay says so and polls', async (t) => {
+  await migrate(source, new Date());
+  const [writer, other] = [openDatabase(source), await startProcess(t)];
+  const author = { kind: 'system', id: 'test', mandateId: null } as const;
+  const ctx = { db: readOnly(writer), writer, live: other.live, author, now: () => new Date() } as Ctx;
+  const logged: unknown[] = [];
+  // As behind a transaction pooler, LISTEN succeeds in another database and no notification comes.
+  const { live, close } = await connectLive(
+    await freshDatabase(server),
+    { database: writer, lastWrite: () => journalHead(ctx), log: (line) => logged.push(line['msg']) },
+    { checkMs: 40, answerMs: 2_000 },
+  );
+  t.after(close);
+  assert.match(logged.join(), /^LISTEN does not work/);
+  await wait(500);
+  const before = live.version('test/polled');
+  await wait(200);
+  assert.equal(live.version('test/polled'), before);
+  await record(ctx, { event: 'thing.done', subject: 'test/polled' }, async () => ok(null));
+  await until(() => live.version('test/polled') > before);
+  assert.deepEqual(other.logged, []);
 });
 
 for (const fault of ['cut', 'stall'] as const) {

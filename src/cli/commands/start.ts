@@ -8,7 +8,7 @@ import type { Call } from '../read-call.ts';
 
 /** `totem start`. Opening the database and loading the site's code are the two long steps: they run at the same time. */
 export async function startCommand(
-  { settings, empty, administrator, restore }: Call,
+  { settings, empty, installsExample, administrator, restore }: Call,
   io: Io,
   untilStopped: (source: ConnectionSource) => Promise<void>,
 ): Promise<ExitCode> {
@@ -33,6 +33,7 @@ export async function startCommand(
     firstStart,
     basemap,
     empty,
+    installsExample,
     administrator,
     mode: restore.mode ?? null,
     untilStopped: () => untilStopped(home.source),

@@ -106,7 +106,8 @@ export function classify(error: SmtpError, wasHandedOver: boolean): Verdict {
   const affectsAll = responseCode >= 400 && !wasHandedOver && command !== 'RCPT TO' && command !== 'DATA';
   if (fault === 'quota') return { failure: 'quota', affectsAll };
   const badCertificate = code === 'ESOCKET' && /certificate|ssl|tls/i.test(message);
-  if (code === 'EAUTH' || code === 'ETLS' || badCertificate)
+  const badSender = code === 'EENVELOPE' && responseCode === 0 && message.startsWith('Invalid sender');
+  if (badSender || code === 'EAUTH' || code === 'ETLS' || badCertificate)
     return { failure: 'configuration', affectsAll: true };
   if (fault === 'sender') return { failure: 'configuration', affectsAll };
   if (responseCode < 500) return { failure: 'temporary', affectsAll };

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { smtpMailer } from './mail.ts';
+import { remedyOf } from './mail-failures.ts';
 import { defaultSender, mailWarnings, readSender, tlsOptions } from './mail-settings.ts';
 
 test('the default sender is at the public host', () => {
@@ -16,7 +18,7 @@ test('the default sender is at the public host', () => {
 
 test('a start warns about SMTP without a public address, and about options that would expose a password', () => {
   const warned = (smtpUrl: string | null, publicUrl: string | null = 'https://example.org'): string =>
-    mailWarnings({ smtpUrl, publicUrl })
+    mailWarnings({ smtpUrl, publicUrl, mailFrom: 'totem@example.org' })
       .map((one) => one.en)
       .join('\n');
   assert.equal(warned(null, null), '');
@@ -43,6 +45,39 @@ test('only a password that stays on this machine may go without verified TLS', (
   ])
     assert.deepEqual(tlsOptions(url, false), verified, url);
   assert.deepEqual(tlsOptions('smtp://u:p@localhost', false), {});
+});
+
+test('without a login, mail to another machine needs TLS unless the URL opts out', () => {
+  for (const url of [
+    'smtp://host:25',
+    'smtp://localhost.example.org',
+    'smtp://host?tls.rejectUnauthorized=false',
+  ])
+    assert.deepEqual(tlsOptions(url, false), { requireTLS: true }, url);
+  for (const option of ['requireTLS=false', 'ignoreTLS=true', 'opportunisticTLS=true'])
+    assert.deepEqual(tlsOptions(`smtp://host?${option}`, false), {}, option);
+  assert.deepEqual(tlsOptions('smtp://localhost:25', false), { tls: { rejectUnauthorized: false } });
+});
+
+test('a wrong MAIL_FROM is named at start, and its mail waits for the setting to be corrected', async () => {
+  const smtpUrl = 'smtp://127.0.0.1:1';
+  const warnings = (mailFrom: string): string[] =>
+    mailWarnings({ smtpUrl, publicUrl: 'https://example.org', mailFrom }).map(({ en }) => en);
+  for (const wrong of [
+    'Armor Tech',
+    'Armor <totem>',
+    'a@example.org, b@example.org',
+    'Armor <a@example.org',
+  ]) {
+    assert.match(warnings(wrong).join(), /^MAIL_FROM/, wrong);
+    const sent = smtpMailer(smtpUrl, wrong).send({ to: 'a@example.org', subject: '', text: '' });
+    await assert.rejects(sent, { failure: 'configuration', affectsAll: true });
+    assert.equal(await sent.catch((error: Error) => remedyOf(error.message)), 'sender');
+  }
+  for (const right of ['totem@example.org Totem', 'Totem totem@example.org', 'totem@example.org (Totem)']) {
+    assert.deepEqual(warnings(right), []);
+    assert.deepEqual(readSender(right), { name: 'Totem', address: 'totem@example.org' });
+  }
 });
 
 test('a sender is read despite stray quotes, an @ in its name, or a name after its address', () => {

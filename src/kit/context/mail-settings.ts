@@ -2,6 +2,8 @@ import { isIP } from 'node:net';
 import type { Said } from '../base/i18n.ts';
 import type { MailOAuth } from './mail-oauth.ts';
 
+export const oneAddress = /^[^\s@<>,;"]+@[^\s@<>,;"]+$/;
+
 /** The sender when `MAIL_FROM` is not set: `totem@` the public host. Mail servers refuse `localhost` as a sender's domain. */
 export function defaultSender(publicUrl: string | null): string {
   const host = hostOf(publicUrl ?? '').replace(/^www\.(?=.+\.)/, '');
@@ -12,8 +14,17 @@ export function defaultSender(publicUrl: string | null): string {
 export function readSender(from: string): string | { name: string; address: string } {
   const unquoted = (text: string): string => text.trim().replace(/^(["'])(.*)\1$/, '$2');
   const whole = unquoted(from);
-  const [, before = '', address, after = ''] = /^(.*)<([^<>\s@]+@[^<>\s]+)>(.*)$/.exec(whole) ?? [];
+  if (oneAddress.test(whole)) return whole;
+  const [, before = '', address, after = ''] =
+    /^(.*)<([^<>\s@]+@[^<>\s]+)>(.*)$/.exec(whole) ??
+    /^([^<>@]*\s)?([^<>\s@]+@[^<>\s@]+)(?:\s+\(?([^<>@]*?)\)?)?$/.exec(whole) ??
+    [];
   return address ? { name: unquoted(before.trim() || after).replace(/\\(.)/g, '$1'), address } : whole;
+}
+
+export function senderAddress(from: string): string {
+  const sender = readSender(from);
+  return typeof sender === 'string' ? sender : sender.address;
 }
 
 /** The name to greet the mail server with (RFC 5321 §4.1.3): the public host. Null when that names only this machine. */
@@ -34,14 +45,19 @@ interface TlsOptions {
 }
 
 /**
- * A password or a token goes to another machine only over TLS with a verified certificate, whatever the URL asks. STARTTLS that is merely
- * offered does not count: anybody on the way can remove the offer. Without a login, this machine's own server may have any certificate.
+ * Mail holds sign-in links, so it goes to another machine only over TLS with a verified certificate. STARTTLS that is merely offered does
+ * not count: anybody on the way can remove the offer. The URL can opt out, but not with a password or a token. Without a login, this
+ * machine's own server may have any certificate.
  */
 export function tlsOptions(smtpUrl: string, hasToken: boolean): TlsOptions {
   const hasLogin = hasToken || hasPassword(smtpUrl);
-  if (!isLocalServer(smtpUrl)) return hasLogin ? { requireTLS: true, tls: { rejectUnauthorized: true } } : {};
-  return hasLogin || /[?&]tls\./.test(smtpUrl) ? {} : { tls: { rejectUnauthorized: false } };
+  if (isLocalServer(smtpUrl))
+    return hasLogin || /[?&]tls\./.test(smtpUrl) ? {} : { tls: { rejectUnauthorized: false } };
+  if (hasLogin) return { requireTLS: true, tls: { rejectUnauthorized: true } };
+  return allowsClearText.test(smtpUrl) ? {} : { requireTLS: true };
 }
+
+const allowsClearText = /[?&]((ignoreTLS|opportunisticTLS)=true|requireTLS=false)/;
 
 /** With `service` or `proxy`, Nodemailer connects to another host than the URL's. */
 function isLocalServer(smtpUrl: string): boolean {
@@ -102,21 +118,28 @@ const passwordWithoutTls: Said = {
   en: 'SMTP_URL has a password, so its options that turn off TLS or the check of the certificate are ignored. See “Mail” in docs/CONFIGURATION.md.',
 };
 
+const wrongSender: Said = {
+  fr: 'MAIL_FROM n’est pas une adresse d’expéditeur : aucun courriel ne partira. Écrivez totem@example.org, ou Nom <totem@example.org>.',
+  en: 'MAIL_FROM is not a sender’s address, so no email will leave. Write totem@example.org, or Name <totem@example.org>.',
+};
+
 /** What to tell the operator at start. No warning repeats the URL, which holds the password. */
 export function mailWarnings(settings: {
   readonly smtpUrl: string | null;
   readonly publicUrl: string | null;
+  readonly mailFrom: string;
 }): Said[] {
   if (settings.smtpUrl === null) return [];
   return [
     ...(settings.publicUrl === null ? [noPublicUrl] : []),
     ...(asksForWeakerTls(settings.smtpUrl) ? [passwordWithoutTls] : []),
+    ...(oneAddress.test(senderAddress(settings.mailFrom)) ? [] : [wrongSender]),
   ];
 }
 
 function asksForWeakerTls(smtpUrl: string): boolean {
-  const weaker = /[?&]((ignoreTLS|opportunisticTLS)=true|(requireTLS|tls\.rejectUnauthorized)=false)/;
-  return hasPassword(smtpUrl) && !isLocalServer(smtpUrl) && weaker.test(smtpUrl);
+  const isWeaker = allowsClearText.test(smtpUrl) || /[?&]tls\.rejectUnauthorized=false/.test(smtpUrl);
+  return hasPassword(smtpUrl) && !isLocalServer(smtpUrl) && isWeaker;
 }
 
 function hostOf(url: string): string {

@@ -2,7 +2,7 @@ import { createTransport, type SendMailOptions, type Transporter } from 'nodemai
 import { wallClock } from '../dates/clock.ts';
 import { classify, type MailFailure, type SmtpError } from './mail-failures.ts';
 import { type AccessToken, type MailOAuth, TokenError, tokenSource } from './mail-oauth.ts';
-import { greetingName, readSender, tlsOptions } from './mail-settings.ts';
+import { greetingName, oneAddress, readSender, senderAddress, tlsOptions } from './mail-settings.ts';
 
 export interface Mail {
   /** One address, as data: a comma or a bracket in it never makes it two. */
@@ -51,8 +51,6 @@ interface MailerOptions {
   /** How long one message may take. */
   readonly waitMs?: number;
 }
-
-const oneAddress = /^[^\s@<>,;"]+@[^\s@<>,;"]+$/;
 
 /**
  * Sends by SMTP. `url` is `smtp://user:password@host:port` or `smtps://…` (see `tlsOptions`);
@@ -128,7 +126,7 @@ function concernsSession({ responseCode }: SmtpError, { failure, affectsAll }: M
 
 function messageOf(mail: Mail, from: string): SendMailOptions {
   const { to, subject, text, html, fromName, replyTo, id } = mail;
-  const domain = /@([\w.-]+)>?\s*$/.exec(from)?.[1] ?? 'localhost';
+  const domain = /@([\w.-]+)$/.exec(senderAddress(from))?.[1] ?? 'localhost';
   return {
     from: fromName && oneAddress.test(from) ? { name: fromName, address: from } : readSender(from),
     to: { name: '', address: to },

@@ -36,7 +36,7 @@ for (const platform of new Set([process.platform, isWindows ? 'win32' : 'darwin'
   });
 }
 
-test('on macOS, the lock ignores TMPDIR, and still excludes a released Totem', {
+test('on macOS, the lock ignores TMPDIR', {
   skip: isWindows,
 }, async (t) => {
   const usual = tmpdir();
@@ -55,30 +55,19 @@ test('on macOS, the lock ignores TMPDIR, and still excludes a released Totem', {
     for (const second of values) await assert.rejects(lockWith(second), FolderInUse);
     await unlock();
   }
-  const hash = createHash('sha256').update(realpathSync(folder)).digest('hex');
-  const address = join(folder, `totem-${hash.slice(0, 32)}.sock`);
-  const released = createServer().listen(address).unref();
-  await once(released, 'listening');
-  await assert.rejects(lockWith(folder), FolderInUse);
-  await once(released.close(), 'close');
-  const unlock = await lockWith(folder);
-  await assert.rejects(once(released.listen(address), 'listening'), { code: 'EADDRINUSE' });
-  await unlock();
 });
 
-test('on Linux, a folder held under another version of Node or by a released Totem is in use', {
+test('on Linux, a folder held under another version of Node is in use', {
   skip: process.platform !== 'linux',
 }, async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'totem-lock-'));
   t.after(() => rmSync(folder, { recursive: true }));
   const name = `\0totem-${createHash('sha256').update(realpathSync(folder)).digest('hex').slice(0, 32)}`;
-  for (const address of [name.padEnd(108, '.'), name]) {
-    const other = createServer().listen(address).unref();
-    await once(other, 'listening');
-    await assert.rejects(lockFolder(folder), FolderInUse);
-    await once(other.close(), 'close');
-    await (await lockFolder(folder))();
-  }
+  const other = createServer().listen(name.padEnd(108, '.')).unref();
+  await once(other, 'listening');
+  await assert.rejects(lockFolder(folder), FolderInUse);
+  await once(other.close(), 'close');
+  await (await lockFolder(folder))();
 });
 
 for (const [system, setUp] of [

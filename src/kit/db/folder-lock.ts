@@ -4,8 +4,6 @@ import { once } from 'node:events';
 import { closeSync, openSync } from 'node:fs';
 import { realpath, rm } from 'node:fs/promises';
 import { connect, createServer, type Server } from 'node:net';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 
 /** Another process holds the folder: two on one embedded database would corrupt its indexes. */
 export class FolderInUse extends Error {
@@ -30,45 +28,29 @@ export async function lockFolder(
     .digest('hex')
     .slice(0, 32)}`;
   if (platform === 'linux') return lockOnLinux(folder, name);
-  if (platform !== 'win32') return lockWithSocketFiles(folder, `${name}.sock`);
-  const server = await listenOn(`\\\\.\\pipe\\${name}`);
+  // Not in TMPDIR, which differs between a terminal, cron and sudo.
+  const file = `/tmp/${name}.sock`;
+  const server =
+    platform === 'win32'
+      ? await listenOn(`\\\\.\\pipe\\${name}`)
+      : ((await listenOn(file)) ?? (await takeOver(file)));
   if (!server) throw new FolderInUse(folder);
   return () => close(server);
-}
-
-/** TMPDIR differs between a terminal, cron and sudo. Releases up to 0.7 lock there alone, so that socket is taken too. */
-async function lockWithSocketFiles(folder: string, name: string): Promise<() => Promise<void>> {
-  const [file, earlierFile] = [join('/tmp', name), join(tmpdir(), name)];
-  const isSameFolder = (await realpath('/tmp')) === (await realpath(tmpdir()).catch(() => null));
-  const server = (await listenOn(file)) ?? (await takeOver(file));
-  if (!server) throw new FolderInUse(folder);
-  const isUsable = !isSameFolder && Buffer.byteLength(earlierFile) < addressBytes;
-  const earlier = isUsable ? await socketInFolder(earlierFile) : 'unavailable';
-  const unlock = async (): Promise<void> => {
-    if (earlier && earlier !== 'unavailable') await close(earlier);
-    await close(server);
-  };
-  if (earlier) return unlock;
-  await unlock();
-  throw new FolderInUse(folder);
 }
 
 /** The size of a socket's address. Node 20 pads a shorter abstract name with zeros and later versions do not, which makes two names. */
 const addressBytes = 108;
 
-/** Released versions of Totem lock with these abstract sockets alone. The full-length name is the same for every version of Node. */
+/** The abstract socket also works on a file system that takes neither a lock nor a socket. */
 async function lockOnLinux(folder: string, name: string): Promise<() => Promise<void>> {
-  const full = await listenOn(`\0${name}`.padEnd(addressBytes, '.'));
-  const short = full && (await listenOn(`\0${name}`));
-  const closeSockets = async (): Promise<void> => {
-    for (const server of [short, full]) if (server) await close(server);
-  };
+  const server = await listenOn(`\0${name}`.padEnd(addressBytes, '.'));
+  if (!server) throw new FolderInUse(folder);
   try {
-    const unlock = short && (await lockAcrossContainers(folder));
+    const unlock = await lockAcrossContainers(folder);
     if (!unlock) throw new FolderInUse(folder);
-    return () => unlock().then(closeSockets);
+    return () => unlock().then(() => close(server));
   } catch (error) {
-    await closeSockets();
+    await close(server);
     throw error;
   }
 }

@@ -18,10 +18,6 @@ onEmpty('/en-direct streams one sitting or several, and nothing else', async (wo
   const visitor = world.visitor();
   const [one, two] = sittings;
   assert.match(
-    await firstMessages(await visitor.raw(`/en-direct?sujet=${one}`)),
-    /^event: version\ndata: \d+\n\nretry: 1000\n\n$/,
-  );
-  assert.match(
     await firstMessages(await visitor.raw(`/en-direct?sujets=${one},${two},${one}`)),
     new RegExp(`^data: ${one} \\d+\n\ndata: ${two} \\d+\n\n$`),
   );

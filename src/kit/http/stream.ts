@@ -3,8 +3,6 @@ import { heartbeatMs, maxPages, maxSubjects } from '../live/pace.ts';
 import { Stop } from './stop.ts';
 import type { Visit } from './visit.ts';
 
-// Comments keep proxies from closing a quiet stream.
-const keepAliveMs = 20_000;
 // What one page costs this program, generously: a murmur is passed on at this pace times the pages that listen, so that a
 // hall of 124 members voting and a thousand spectators never ask for more pages than one core draws.
 const murmurMsPerListener = 10;
@@ -20,18 +18,12 @@ export interface Pushed {
 
 /**
  * GET /en-direct: version numbers, at once and then at each change; pages then fetch themselves with their own permissions.
- * `sujet` names one subject; `sujets`, which pages use, names several. `page=<subject> <path>` also asks for that public page at
+ * `sujets` names the subjects. `page=<subject> <path>` also asks for that public page at
  * each change, which saves each spectator a request.
  */
 export function streamLive(visit: Visit): Response {
   const { live } = visit.ctx;
-  const several = visit.url.searchParams.get('sujets');
-  if (several === null) {
-    const subject = visit.url.searchParams.get('sujet') ?? '';
-    if (!isAnnounced(subject)) throw new Stop('NOT_FOUND');
-    return eventStream(visit, (send) => sendOne(live, subject, send));
-  }
-  const subjects = [...new Set(several.split(','))];
+  const subjects = [...new Set((visit.url.searchParams.get('sujets') ?? '').split(','))];
   if (subjects.length > maxSubjects || !subjects.every(isAnnounced)) throw new Stop('NOT_FOUND');
   return eventStream(visit, (send) => {
     const leaves = subjects.map((subject) =>
@@ -50,16 +42,6 @@ function pushedOf({ url, publicPage }: Visit, subject: string): Pushed | undefin
     .flatMap((one) => (one.startsWith(`${subject} `) ? [one.slice(subject.length + 1)] : []))
     .filter((path) => /^(\/[\w-]+){0,3}\/conseil\/seances\/[\w-]+(\/ecran)?$/.test(path));
   return publicPage && paths.length > 0 ? { paths, read: publicPage } : undefined;
-}
-
-function sendOne(live: Live, subject: string, send: Send): () => void {
-  const leave = follow(live, subject, (version) => send(`event: version\ndata: ${version}\n\n`));
-  const beat = setInterval(() => send(':\n\n'), keepAliveMs).unref();
-  send('retry: 1000\n\n');
-  return () => {
-    clearInterval(beat);
-    leave();
-  };
 }
 
 /**

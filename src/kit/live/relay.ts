@@ -19,6 +19,13 @@ export interface RelayTiming {
   readonly answerMs: number;
 }
 
+interface RelayParts {
+  readonly database: Database;
+  /** A value that changes with each write that pages may show. */
+  readonly lastWrite: () => Promise<string>;
+  readonly log: Log;
+}
+
 export interface LiveConnection {
   readonly live: Live;
   close(): Promise<void>;
@@ -32,19 +39,18 @@ const channel = 'totem_live';
 const everyTopic = '*';
 
 /**
- * Live messages of this process and, with the `url` of a server, of the other processes on that database. The address must
- * not be a transaction pooler's, which drops LISTEN. Rejects if the first connection fails; later ones are retried for ever.
+ * Live messages of this process and, with the `url` of a server, of the other processes on that database. Where LISTEN does not
+ * work, as behind a transaction pooler, it polls instead. Rejects if the first connection fails; later ones are retried for ever.
  */
 export async function connectLive(
   url: string | null,
-  database: Database,
-  log: Log,
+  parts: RelayParts,
   timing: RelayTiming = usualTiming,
 ): Promise<LiveConnection> {
   // A page may be drawn by one process and follow another, or a later one: their numbers must not meet.
   const first = wallClock().getTime() * 1000 + randomInt(1000);
   if (url === null) return { live: createLive(() => {}, first), close: async () => {} };
-  const relay = new Relay(url, database, log, timing, first);
+  const relay = new Relay(url, parts, timing, first);
   await relay.start();
   return { live: relay.live, close: () => relay.close() };
 }
@@ -61,6 +67,7 @@ class Relay {
   readonly live: RelayedLive;
   readonly #url: string;
   readonly #database: Database;
+  readonly #lastWrite: RelayParts['lastWrite'];
   readonly #log: Log;
   readonly #timing: RelayTiming;
   readonly #sender = randomUUID();
@@ -69,10 +76,14 @@ class Relay {
   #wake = (): void => {};
   #peers: readonly number[] = [];
   #peerLeft = false;
+  /** Null until the first connection has tried LISTEN. */
+  #listens: boolean | null = null;
+  #polled: string | null = null;
 
-  constructor(url: string, database: Database, log: Log, timing: RelayTiming, first: number) {
+  constructor(url: string, { database, lastWrite, log }: RelayParts, timing: RelayTiming, first: number) {
     this.#url = url;
     this.#database = database;
+    this.#lastWrite = lastWrite;
     this.#log = log;
     this.#timing = timing;
     const live = createLive((topic) => this.#send(topic), first);
@@ -81,6 +92,10 @@ class Relay {
 
   async start(): Promise<void> {
     this.#running = this.#run(await this.#connect());
+    if (!this.#listens) {
+      const msg = 'LISTEN does not work, so changes are polled: set DATABASE_LISTEN_URL to the server itself';
+      this.#log({ level: 'warn', part: 'live', msg });
+    }
   }
 
   close(): Promise<void> {
@@ -147,9 +162,10 @@ class Relay {
     });
     try {
       await client.connect();
+      this.#listens ??= await this.#canListen(client);
       // With the timeout, the server drops the session of a machine that vanished, and the other processes see it leave.
-      const session = `set application_name = ${channel}; set idle_session_timeout = '8s'`;
-      await this.#inTime(client.query(`${session}; listen ${channel}; ${announcement}`));
+      const listening = this.#listens ? `set idle_session_timeout = '8s'; listen ${channel};` : '';
+      await this.#inTime(client.query(`set application_name = ${channel}; ${listening} ${announcement}`));
       this.#peers = await this.#listPeers(client);
       this.#peerLeft = false;
       return client;
@@ -159,10 +175,31 @@ class Relay {
     }
   }
 
+  /** A transaction pooler accepts LISTEN and then drops the notifications, so one is sent through the pool and waited for. */
+  async #canListen(client: pg.Client): Promise<boolean> {
+    const trial = `${channel}_${this.#sender.slice(0, 8)}`;
+    const heard = new Promise((resolve) => client.once('notification', resolve));
+    try {
+      await this.#inTime(client.query(`listen ${trial}`));
+      await sql`select pg_notify(${trial}, '')`.execute(this.#database);
+      await this.#inTime(heard);
+      return true;
+    } catch {
+      return false;
+    }
+  }
+
+  async #poll(): Promise<void> {
+    const last = await this.#lastWrite();
+    if (last !== this.#polled) this.live.receiveAll();
+    this.#polled = last;
+  }
+
   /** Checks the connection until the relay is closed. Rejects when the connection fails. */
   async #serve(client: pg.Client): Promise<void> {
     while (!this.#closing.signal.aborted) {
-      await this.#checkPeers(client);
+      if (this.#listens) await this.#checkPeers(client);
+      else await Promise.all([this.#inTime(client.query('select')), this.#poll()]);
       if (!this.#closing.signal.aborted) await this.#sleep(this.#timing.checkMs);
     }
   }

@@ -174,8 +174,8 @@ export const remedyWords: Readonly<Record<MailRemedy, Said>> = {
     en: 'The mail server’s certificate could not be verified. In SMTP_URL, use the name that it bears. If it is self-signed or comes from a private authority, name its PEM file or the authority’s in NODE_EXTRA_CA_CERTS. If it has expired, renew it. Then restart Totem.',
   },
   encryption: {
-    fr: 'La connexion n’a pas pu être chiffrée, et Totem n’envoie pas de mot de passe en clair à une autre machine. Dans SMTP_URL, utilisez smtp:// avec le port 587 ou smtps:// avec le port 465, sans ignoreTLS, puis redémarrez Totem.',
-    en: 'The connection could not be encrypted, and Totem sends no password to another machine in clear text. In SMTP_URL, use smtp:// with port 587 or smtps:// with port 465, without ignoreTLS, then restart Totem.',
+    fr: 'La connexion n’a pas pu être chiffrée, et Totem n’envoie rien en clair à une autre machine. Dans SMTP_URL, utilisez smtp:// avec le port 587 ou smtps:// avec le port 465, puis redémarrez Totem. Pour un relais sans TLS ni mot de passe, sur un réseau privé, ajoutez ?requireTLS=false.',
+    en: 'The connection could not be encrypted, and Totem sends nothing to another machine in clear text. In SMTP_URL, use smtp:// with port 587 or smtps:// with port 465, then restart Totem. For a relay without TLS or a password, on a private network, add ?requireTLS=false.',
   },
   login: {
     fr: 'Le serveur de courriel refuse l’identifiant. Corrigez l’utilisateur et le mot de passe de SMTP_URL, ou les variables SMTP_OAUTH_, puis redémarrez Totem.',

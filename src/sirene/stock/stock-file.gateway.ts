@@ -10,6 +10,7 @@ import { headRows } from '#kit/tables/read-sheets.ts';
 import { openTable } from '#kit/tables/read-table.ts';
 import { detectSeparator } from '#kit/tables/separator.ts';
 import { SheetFault, type SheetRow, sheetLimits } from '#kit/tables/sheet.ts';
+import { decodesBrotliSafely } from './brotli.rules.ts';
 import {
   dateColumns,
   readHeader,
@@ -214,7 +215,11 @@ async function strictDecoder(sample: Buffer): Promise<Decoder> {
 // Snappy is the reader’s own; the others come with Node.
 const compressors: Compressors = {
   GZIP: (input) => gunzipSync(input),
-  BROTLI: (input) => brotliDecompressSync(input),
+  BROTLI: (input) => {
+    const { node } = process.versions;
+    if (!decodesBrotliSafely(node)) throw new StockFileFault('BROTLI_UNSAFE', node);
+    return brotliDecompressSync(input);
+  },
   ZSTD: (input) => zstdDecompress(input),
 };
 
@@ -291,5 +296,6 @@ async function bufferOf(path: string) {
 }
 
 function unreadable(error: unknown): never {
+  if (error instanceof StockFileFault) throw error;
   throw new StockFileFault('PARQUET_UNREADABLE', error instanceof Error ? error.message : String(error));
 }
