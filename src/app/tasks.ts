@@ -64,7 +64,7 @@ function withAreas(task: RecurringTask, area?: Area): RecurringTask {
   };
 }
 
-/** For a task that calls another server in the site's name. */
+/** For a task that calls another server, or signs, in the site's name. */
 function unlessHeld(task: RecurringTask, mayRun = siteMaySendUnasked): RecurringTask {
   return { ...task, run: async (ctx, run) => (await mayRun(ctx)) && task.run(ctx, run) };
 }
@@ -112,7 +112,7 @@ export function recurringTasks(parts: TaskParts): RecurringTask[] {
     withAreas(eventRemindersTask, 'events'),
     scheduledPostsTask,
     followedSearchesTask,
-    credentialsTask,
+    unlessHeld(credentialsTask),
     ...(timestampUrl ? [unlessHeld(timestampsTask(timestampUrl))] : []),
     awardTerritoriesTask,
     networkTask(parts),

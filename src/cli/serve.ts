@@ -305,10 +305,8 @@ async function prepare(
   if (content === 'example') await installExample(home, settings, io, before === null, firstStart);
   else await prepareSigningKey(home, settings, io);
   firstStart.next('site');
-  const isNew = before === null && content === 'own';
-  // An upgrade starts no backup unless the host names a destination, and no mail in any case.
-  if (isNew || settings.backup?.folder || settings.backup?.s3)
-    await startBackups(keysContext(home, settings), { sendsAlerts: isNew });
+  if (content === 'own' || settings.backup?.folder || settings.backup?.s3)
+    await startBackups(keysContext(home, settings));
   if (before === null) await declareInstance(home.database, content, wallClock());
   await startInMode(keysContext(home, settings), settings, io, mode);
   return content;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { recurringTasks } from '#app/tasks.ts';
@@ -16,12 +16,12 @@ import { journalHead } from '#journal/public.ts';
 import { Scheduler } from '#journal/scheduler/actions.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { fileAddress } from '#kit/files/file-store.ts';
-import { backupWords } from '#site/backups/messages.ts';
+import type { S3Place } from '#kit/files/s3-place.ts';
+import { backupRefusals, backupWords } from '#site/backups/messages.ts';
 import { readBackupStatus } from '#site/backups/queries.ts';
-import { backupSettingsPath, healthPath } from '#site/backups/rules.ts';
+import { backupSettingsPath, healthPath, readBackupName } from '#site/backups/rules.ts';
 import { startBackups } from '#site/backups/runs.actions.ts';
 import { healthWords } from '#site/health/messages.ts';
-import { recordPrefix } from '#site/restore/record.rules.ts';
 import { cleanEnvironment, startApp } from '../browser/start-app.ts';
 import { filesFolder } from '../harness/files-folder.ts';
 import { administratorEmail, host, settingsWith, signInAdministrator } from '../harness/hosted-site.ts';
@@ -63,9 +63,20 @@ async function newSite(t: TestContext, env: Variables) {
   host(world, settings);
   await setUpKeys(world.ctx);
   await declareInstance(home.database, 'own', world.ctx.now());
-  await startBackups(world.ctx, { sendsAlerts: true });
+  await startBackups(world.ctx);
   return { world, settings, close };
 }
+
+function bucketVariables(s3: S3Place): Variables {
+  return {
+    TOTEM_BACKUP_S3_ENDPOINT: s3.endpoint,
+    TOTEM_BACKUP_S3_BUCKET: s3.bucket,
+    TOTEM_BACKUP_S3_ACCESS_KEY_ID: s3.accessKeyId,
+    TOTEM_BACKUP_S3_SECRET_ACCESS_KEY: s3.secretAccessKey,
+  };
+}
+
+const backupsIn = (folder: string): string[] => readdirSync(folder).filter(readBackupName);
 
 const nightOf = (day: number): string => new Date(Date.UTC(2026, 10, 23 + day, 2, 1)).toISOString();
 
@@ -123,13 +134,7 @@ test('five weeks pass, the data folder is destroyed, and the site is restored fr
   await close();
   rmSync(settings.dataFolder, { recursive: true });
 
-  const env = {
-    TOTEM_DATA: settings.dataFolder,
-    TOTEM_BACKUP_S3_ENDPOINT: s3.endpoint,
-    TOTEM_BACKUP_S3_BUCKET: s3.bucket,
-    TOTEM_BACKUP_S3_ACCESS_KEY_ID: s3.accessKeyId,
-    TOTEM_BACKUP_S3_SECRET_ACCESS_KEY: s3.secretAccessKey,
-  };
+  const env = { TOTEM_DATA: settings.dataFolder, ...bucketVariables(s3) };
   assert.equal((await totem(env, 'restore', '--from-bucket')).error, 'KEY_NEEDED');
   assert.equal((await totem(env, 'restore', '--from-bucket', '--identity', wrong)).error, 'WRONG_KEY');
   assert.equal((await totem(env, 'restore', '--from-bucket', '--identity', identity)).error, undefined);
@@ -143,7 +148,7 @@ test('five weeks pass, the data folder is destroyed, and the site is restored fr
   assert.deepEqual([previous, (await readBackupStatus(recovered.ctx)).settings?.state], [head, 'restored']);
 });
 
-test('two schedulers make one backup, without the signing key; a damaged upload keeps the last complete one', async (t) => {
+test('two schedulers make one backup, with the signing key beside it; a damaged upload keeps the last complete one', async (t) => {
   const folder = filesFolder();
   const { world, settings } = await newSite(t, { TOTEM_BACKUP_FOLDER: folder });
   const tasks = recurringTasks(world.parts).filter(({ name }) => name === 'backups');
@@ -151,12 +156,39 @@ test('two schedulers make one backup, without the signing key; a damaged upload 
   const hash = await addFile(world, 10);
   world.at(nightOf(1));
   await Promise.all(schedulers.map((one) => one.runDue().then(() => one.idle())));
-  const [first = '', ...others] = readdirSync(folder);
+  const [keyCopy = '', first = '', ...others] = readdirSync(folder);
+  assert.equal(readFileSync(join(folder, keyCopy), 'utf8'), readFileSync(settings.keyFile, 'utf8'));
+  assert.equal(statSync(join(folder, keyCopy)).mode & 0o077, 0);
   assert.deepEqual([others, (await readBackupStatus(world.ctx)).fault], [[], null]);
   for await (const { name } of readArchive(join(folder, first))) assert.notEqual(name, signingKeysName);
   writeFileSync(join(settings.dataFolder, 'files', fileAddress(hash)), 'damaged');
   assert.equal(await faultAfterNight(world, 60), 'INCOMPLETE');
-  assert.equal(readdirSync(folder)[0], first);
+  assert.equal(readdirSync(folder)[1], first);
+});
+
+test('without an encryption key nothing goes to the bucket, and the backup on the server restores a site that signs', async (t) => {
+  const { s3, objects, close: closeBucket } = await mockBucket();
+  t.after(closeBucket);
+  const { world, settings, close } = await newSite(t, bucketVariables(s3));
+  assert.equal(await faultAfterNight(world, 1), 'NOT_ENCRYPTED');
+  await runTask(world, 'obligations');
+  assert.equal(objects.size, 0);
+  const saved = filesFolder();
+  cpSync(join(settings.dataFolder, 'backups'), saved, { recursive: true });
+  const [backup = ''] = backupsIn(saved);
+
+  const anna = await signInAdministrator(world);
+  const form = (await anna.get(backupSettingsPath)).form(backupWords.save);
+  assert.deepEqual((await anna.send(form)).refusals(backupRefusals), { publicKey: 'KEY_NEEDED' });
+  await anna.send(form, { publicKey: (await newKeyFile()).split('\n')[0] ?? '' });
+  assert.equal(await faultAfterNight(world, 2), null);
+  assert.match([...objects.keys()].join(), /^totem-[^,]+\.age$/);
+  await close();
+  rmSync(settings.dataFolder, { recursive: true });
+
+  const env = { TOTEM_DATA: filesFolder() };
+  assert.equal((await totem(env, 'restore', join(saved, backup))).error, undefined);
+  assert.partialDeepStrictEqual(await totem(env, 'keys'), { problem: null, keys: [{ state: 'active' }] });
 });
 
 test('a backup stops before the disk is full, and a small disk keeps fewer', async (t) => {
@@ -189,7 +221,7 @@ test('an embedded site that is killed during a backup keeps the last one, and sa
       until(text, 120, async () => (await anna.get(healthPath)).text.includes(text));
     return { app, shows, backUp: () => anna.post(healthPath, { act: 'backup' }) };
   };
-  const backups = (): string[] => readdirSync(folder).filter((name) => !name.startsWith(recordPrefix));
+  const backups = (): string[] => backupsIn(folder);
   const first = await start();
   await first.backUp();
   await first.shows(backupWords.checked.fr);
@@ -220,7 +252,7 @@ test('on a small host, an embedded site is backed up without a second database',
   const isChecked = async () => (await anna.get(healthPath)).text.includes(backupWords.checked.fr);
   await until('the backup', 120, isChecked);
   const folder = join(dataFolder, 'backups');
-  const [backup = ''] = readdirSync(folder).filter((name) => !name.startsWith(recordPrefix));
+  const [backup = ''] = backupsIn(folder);
   await checkBackup(join(folder, backup));
   assert.ok(!readdirSync(dataFolder).includes('snapshots'));
 });

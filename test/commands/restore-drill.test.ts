@@ -179,7 +179,7 @@ async function review(site: Site, answers: Record<string, string>): Promise<void
 async function setUp(site: Site): Promise<void> {
   await setUpKeys(site.ctx);
   await loadPeopleExample({ ...site.ctx, author: { kind: 'system', id: 'example', mandateId: null } });
-  await startBackups(site.ctx, { sendsAlerts: false });
+  await startBackups(site.ctx);
   await signInAdministrator(site);
 }
 
@@ -285,7 +285,7 @@ test('without the record, the last numbers are asked for; a damaged backup names
   const settings = await newSettings(liveUrl);
   const earlier = backupNames();
   const unused = await start(settings);
-  await startBackups(unused.ctx, { sendsAlerts: false });
+  await startBackups(unused.ctx);
   await night(unused, 47);
   await unused.stop();
   const [own = ''] = backupNames().filter((name) => !earlier.includes(name));

@@ -1,7 +1,9 @@
+import { Readable } from 'node:stream';
 import { keyRing } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { BackupFailed, type WrittenBackup } from '#kit/context/hosting.ts';
 import type { ConnectionSource } from '#kit/db/connection.ts';
+import { keyCopyName, readBackupName } from '#site/backups/rules.ts';
 import type { Opened } from '../open-home.ts';
 import { totemVersion } from '../version.ts';
 import type { Chunks } from './archive.ts';
@@ -16,15 +18,21 @@ interface Order {
   readonly publicKey: string | null;
   /** The host keeps a signing key that is in a variable, so no backup holds it. */
   readonly isKeyInVariable: boolean;
+  /** The store is a folder on the disk that has the signing key's file. */
+  readonly isOnKeysDisk: boolean;
   readonly signal: AbortSignal | undefined;
   openDatabase(): Promise<Opened>;
 }
 
-/** Writes a backup, then reads it from the store as a restore would. Only an encrypted one holds the signing key. */
+/**
+ * Writes a backup, then reads it from the store as a restore would. An encrypted one holds the signing key. Another gets a copy of
+ * the key beside it, unless the key would leave its disk.
+ */
 export async function writeCheckedBackup(ctx: Ctx, order: Order): Promise<WrittenBackup> {
   const { store, name, publicKey, signal } = order;
   const cipher = publicKey === null ? null : new FileCipher(publicKey);
-  const signer = cipher && !order.isKeyInVariable ? (await keyRing(ctx)).signer : null;
+  const signer =
+    !order.isKeyInVariable && (cipher || order.isOnKeysDisk) ? (await keyRing(ctx)).signer : null;
   const signingKeys = signer && (await ctx.keyFile?.read());
   const opened: Opened[] = [];
   const reopen = async (): Promise<ConnectionSource> => {
@@ -36,16 +44,19 @@ export async function writeCheckedBackup(ctx: Ctx, order: Order): Promise<Writte
   const save = (chunks: Chunks): Promise<void> =>
     store.put(name, untilAborted(cipher?.encrypt(chunks) ?? chunks, signal));
   try {
-    const written = writeBackup(save, await reopen(), reopen, { ...ctx, signingKeys });
+    const written = writeBackup(save, await reopen(), reopen, { ...ctx, signingKeys: cipher && signingKeys });
     const { rows, files, missing } = await written.finally(() => opened.pop()?.close());
     const bytes = await readBack(order, cipher);
+    const series = readBackupName(name)?.series;
+    if (signingKeys && !cipher && series)
+      await store.put(keyCopyName(series), Readable.from([Buffer.from(signingKeys)]));
     return {
       version: totemVersion(),
       bytes,
       rows,
       files,
       missingFiles: missing.size,
-      keyId: signer?.key.id ?? null,
+      keyId: (cipher && signer?.key.id) ?? null,
     };
   } catch (error) {
     // What cannot be removed now is removed before the next backup.

@@ -23,9 +23,12 @@ export function createBackupHost(ctx: Ctx, settings: Settings, source: Connectio
   if (!backup?.isOn) return null;
   return {
     isPlaceFixed: backup.s3 !== null || backup.folder !== null,
+    hasFixedBucket: backup.s3 !== null,
     fixedPublicKey: backup.publicKey,
     allowsDownload: backup.allowsDownload,
     destination: (bucket, signal) => destinationOf(ctx, settings, source, bucket, signal),
+    folder: (signal) =>
+      destinationOf(ctx, { ...settings, backup: { ...backup, s3: null } }, source, null, signal),
     checkBucket: (bucket) => checkBucket(settings, bucket),
     isPublicKey: async (text) => (await import('./encryption.ts')).isPublicKey(text),
     newKeyFile: async () => (await import('./encryption.ts')).newKeyFile(),
@@ -91,6 +94,7 @@ function destinationOf(
         publicKey,
         signal,
         isKeyInVariable: settings.signingKey !== undefined,
+        isOnKeysDisk: !bucket && deviceOf(folder) === deviceOf(settings.keyFile),
         openDatabase: () => openSnapshot(dataFolder, source),
       }),
   };

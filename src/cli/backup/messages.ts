@@ -88,9 +88,9 @@ export const backupWords = {
   },
   keyNotRestored: {
     fr: (path: string) =>
-      `Cette sauvegarde ne contient pas la clé de signature : s’il y en avait une, remettez sa copie dans ${path}.`,
+      `La clé de signature n’est ni dans cette sauvegarde, ni à côté : s’il y en avait une, remettez sa copie dans ${path}.`,
     en: (path: string) =>
-      `This backup does not hold the signing key: if there was one, put its copy back at ${path}.`,
+      `The signing key is neither in this backup nor beside it: if there was one, put its copy back at ${path}.`,
   },
   keyRestored: {
     fr: (path: string) => `La clé de signature est restaurée dans ${path}.`,

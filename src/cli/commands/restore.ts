@@ -75,7 +75,7 @@ export async function restoreCommand(
     const order = { backup, manifest, mode, now, files: fileStoreOf(settings), readRecords: records };
     const { restored, keyNotice } = await fillTarget(settings, async (runStep, replacesSite) => {
       const restored = await restoreSite(runStep, order);
-      return { restored, keyNotice: await restoreKey(settings, restored, replacesSite, io.lang) };
+      return { restored, keyNotice: await restoreKey(settings, restored, place, replacesSite, io.lang) };
     });
     // With a server and a bucket, it only awaits the signing key's copy, and the disk may be read-only.
     await createFolder(settings.dataFolder).catch(() => {});

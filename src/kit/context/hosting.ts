@@ -30,10 +30,14 @@ export interface Hosting {
 export interface BackupHost {
   /** The host's variables name the destination, and no page changes it. */
   readonly isPlaceFixed: boolean;
+  /** Those variables name a bucket. */
+  readonly hasFixedBucket: boolean;
   readonly fixedPublicKey: string | null;
   readonly allowsDownload: boolean;
   /** `bucket` is the one that an administrator entered. Without it, the host's destination. */
   destination(bucket: S3Place | null, signal?: AbortSignal): BackupDestination;
+  /** The host's folder, or else the one in the data folder. */
+  folder(signal?: AbortSignal): BackupDestination;
   /** Throws `BackupFailed` unless a file can be listed, written, read and deleted there. */
   checkBucket(bucket: S3Place): Promise<void>;
   isPublicKey(text: string): Promise<boolean>;

@@ -135,7 +135,7 @@ test('the providers’ answers tell a quota and a refused sender from a refused 
   assert.deepEqual(wrong, []);
 });
 
-test('a password goes to another machine only over verified TLS, whatever the URL asks', async () => {
+test('mail goes to another machine only over verified TLS, and a URL with a password cannot opt out', async () => {
   const server = await smtpServer();
   server.answer = (command) => (command === 'STARTTLS' ? '502 unknown command' : null);
   // The same test server, under an address that Totem does not take for this machine's.
@@ -145,7 +145,11 @@ test('a password goes to another machine only over verified TLS, whatever the UR
       smtpMailer(url + options, 'totem@example.org').send(message),
       (error: MailError) => error.failure === 'configuration' && remedyOf(error.message) === 'encryption',
     );
-  await smtpMailer(url.replace('totem:hunter2@', ''), 'totem@example.org').send(message);
+  const withoutLogin = url.replace('totem:hunter2@', '');
+  await assert.rejects(smtpMailer(withoutLogin, 'totem@example.org').send(message), {
+    failure: 'configuration',
+  });
+  await smtpMailer(`${withoutLogin}?requireTLS=false`, 'totem@example.org').send(message);
   server.close();
   assert.ok(!server.commands.some((one) => one.startsWith('AUTH')));
   assert.equal(server.delivered.length, 1);

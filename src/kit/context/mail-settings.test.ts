@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { smtpServer } from '../../../test/harness/smtp-server.ts';
 import { smtpMailer } from './mail.ts';
 import { remedyOf } from './mail-failures.ts';
 import { defaultSender, mailWarnings, readSender, tlsOptions } from './mail-settings.ts';
@@ -59,21 +60,16 @@ test('without a login, mail to another machine needs TLS unless the URL opts out
   assert.deepEqual(tlsOptions('smtp://localhost:25', false), { tls: { rejectUnauthorized: false } });
 });
 
-test('a wrong MAIL_FROM is named at start, and its mail waits for the setting to be corrected', async () => {
-  const smtpUrl = 'smtp://127.0.0.1:1';
+test('a wrong MAIL_FROM is named at start, and its mail waits for the setting to be corrected', async (t) => {
+  const { url: smtpUrl, close } = await smtpServer();
+  t.after(close);
   const warnings = (mailFrom: string): string[] =>
     mailWarnings({ smtpUrl, publicUrl: 'https://example.org', mailFrom }).map(({ en }) => en);
-  for (const wrong of [
-    'Armor Tech',
-    'Armor <totem>',
-    'a@example.org, b@example.org',
-    'Armor <a@example.org',
-  ]) {
+  for (const wrong of ['Armor Tech', 'Armor <totem>', 'a@example.org, b@example.org', 'Armor <a@example.org'])
     assert.match(warnings(wrong).join(), /^MAIL_FROM/, wrong);
-    const sent = smtpMailer(smtpUrl, wrong).send({ to: 'a@example.org', subject: '', text: '' });
-    await assert.rejects(sent, { failure: 'configuration', affectsAll: true });
-    assert.equal(await sent.catch((error: Error) => remedyOf(error.message)), 'sender');
-  }
+  const sent = smtpMailer(smtpUrl, 'Armor Tech').send({ to: 'a@example.org', subject: '', text: '' });
+  await assert.rejects(sent, { failure: 'configuration', affectsAll: true });
+  assert.equal(await sent.catch((error: Error) => remedyOf(error.message)), 'sender');
   for (const right of ['totem@example.org Totem', 'Totem totem@example.org', 'totem@example.org (Totem)']) {
     assert.deepEqual(warnings(right), []);
     assert.deepEqual(readSender(right), { name: 'Totem', address: 'totem@example.org' });

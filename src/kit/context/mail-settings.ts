@@ -119,8 +119,8 @@ const passwordWithoutTls: Said = {
 };
 
 const wrongSender: Said = {
-  fr: 'MAIL_FROM n’est pas une adresse d’expéditeur : aucun courriel ne partira. Écrivez totem@example.org, ou Nom <totem@example.org>.',
-  en: 'MAIL_FROM is not a sender’s address, so no email will leave. Write totem@example.org, or Name <totem@example.org>.',
+  fr: 'MAIL_FROM n’est pas une adresse d’expéditeur valable. Écrivez totem@example.org, ou Nom <totem@example.org>.',
+  en: 'MAIL_FROM is not a valid sender’s address. Write totem@example.org, or Name <totem@example.org>.',
 };
 
 /** What to tell the operator at start. No warning repeats the URL, which holds the password. */

@@ -2,7 +2,7 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from './ctx.ts';
 
-/** After a restore, a site is `unconfirmed` at its backup's address and `held` at another, until somebody chooses. */
+/** Until somebody chooses, a restored site is `unconfirmed` at its backup's address, and any site is `held` at another address. */
 export type SiteMode = 'live' | 'unconfirmed' | 'held' | 'copy';
 
 /** `send`: mail, webhooks, calls and backups. `delete`: stored files, and backups that it did not write. */
@@ -25,11 +25,12 @@ export async function siteMay({ db }: Pick<Ctx, 'db'>, action: OutsideAction): P
   return (await sql`select where ${siteMaySql(action)}`.execute(db)).rows.length > 0;
 }
 
-/** Whether its tasks may call other servers and send mail that nobody has just asked for. After a restore, not before it is confirmed. */
+export const siteMaySendUnaskedSql: RawBuilder<boolean> = sql`(${siteMaySql('send')}
+  and not exists (select from totem.site_state where held_since is not null))`;
+
+/** Whether its tasks may publish, call other servers and send mail that nobody has just asked for. After a restore, not before it is confirmed. */
 export async function siteMaySendUnasked({ db }: Pick<Ctx, 'db'>): Promise<boolean> {
-  const { rows } = await sql`select where ${siteMaySql('send')}
-    and not exists (select from totem.site_state where held_since is not null)`.execute(db);
-  return rows.length > 0;
+  return (await sql`select where ${siteMaySendUnaskedSql}`.execute(db)).rows.length > 0;
 }
 
 /** A held site is not one yet: it may be the live site, moved to a new address. With `at`, whether it was one then. */

@@ -39,6 +39,9 @@ export async function saveBackupSettings(
   const publicKey = choices.publicKey || null;
   if (host && publicKey && !(await host.isPublicKey(publicKey)))
     return refuse({ field: 'publicKey', code: 'KEY_INVALID' });
+  const usesBucket = place === 'bucket' || (place === 'server' && host?.hasFixedBucket);
+  if (host && usesBucket && !(host.fixedPublicKey ?? publicKey))
+    return refuse({ field: 'publicKey', code: 'KEY_NEEDED' });
   const before = (await findBackupSettings(ctx))?.bucket ?? null;
   // The form offers no bucket while the host's variables replace it, as during a recovery.
   const keepsBucket = place === 'none' || host?.isPlaceFixed !== false;

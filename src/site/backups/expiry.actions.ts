@@ -5,7 +5,7 @@ import { modeAllows, siteMay } from '#kit/context/site-mode.ts';
 import { journalPosition, readRestoreState } from '../restore/queries.ts';
 import { recordSince } from '../restore/record.rules.ts';
 import { listBackups } from './queries.ts';
-import { backupsAmong, type NamedBackup, namesToKeep } from './rules.ts';
+import { backupsAmong, keyCopyName, type NamedBackup, namesToKeep } from './rules.ts';
 
 interface NewBackup {
   readonly name: string;
@@ -44,6 +44,7 @@ export async function deleteOld(
     kept.delete(name);
   }
   const left = usable.filter(({ name }) => kept.has(name));
+  if (deletesOthers && made.name.endsWith('.age')) await deleteUnusedKeyCopy(destination, made.series);
   if (deletesOthers && since && left.every(({ name }) => own.has(name)))
     await deleteRecords(ctx, destination, since.getTime());
   return left;
@@ -61,8 +62,16 @@ export async function deleteOldAtFormerPlace(
   const files = await former.list();
   const kept = namesToKeep(backupsAmong([...files, ...left.map(({ name }) => name)], series), ctx.now());
   for (const { name } of backupsAmong(files, series)) if (!kept.has(name)) await former.remove(name);
+  await deleteUnusedKeyCopy(former, series);
   // They are no longer updated there, and a restore must not take them for current.
   await deleteRecords(ctx, former, Number.POSITIVE_INFINITY);
+}
+
+/** The signing key stays in clear only beside unencrypted backups. */
+async function deleteUnusedKeyCopy(destination: BackupDestination, series: string): Promise<void> {
+  const files = await destination.list();
+  const isUsed = backupsAmong(files, series).some(({ name }) => !name.endsWith('.age'));
+  if (!isUsed && files.includes(keyCopyName(series))) await destination.remove(keyCopyName(series));
 }
 
 /** This site's records of obligations, from the writers that began before this time. */

@@ -38,8 +38,8 @@ export const backupWords = {
   },
   publicKey: { fr: 'Clé publique de chiffrement', en: 'Public key for encryption' },
   publicKeyHint: {
-    fr: 'Elle commence par « age1 ». Une sauvegarde chiffrée ne peut être restaurée qu’avec le fichier de cette clé.',
-    en: 'It starts with “age1”. An encrypted backup can only be restored with this key’s file.',
+    fr: 'Elle commence par « age1 », et un compartiment S3 l’exige. Une sauvegarde chiffrée ne peut être restaurée qu’avec le fichier de cette clé.',
+    en: 'It starts with “age1”, and an S3 bucket requires it. An encrypted backup can only be restored with this key’s file.',
   },
   newKey: { fr: 'Créer une clé de chiffrement', en: 'Create an encryption key' },
   newKeyHint: {
@@ -162,6 +162,10 @@ export const backupFaults = {
     fr: 'Elles étaient gardées ailleurs, et vont maintenant sur le disque des données. Demandez à votre hébergeur de rétablir leur destination, ou enregistrez de nouveau leurs réglages.',
     en: 'They used to be kept elsewhere, and now go to the data’s disk. Ask your host to put their destination back, or save their settings again.',
   },
+  NOT_ENCRYPTED: {
+    fr: 'Elles restent sur ce serveur : Totem n’envoie au compartiment S3 que des sauvegardes chiffrées. Créez une clé de chiffrement dans leurs réglages, ou définissez TOTEM_BACKUP_PUBLIC_KEY.',
+    en: 'They stay on this server: Totem sends only encrypted backups to the S3 bucket. Create an encryption key in their settings, or set TOTEM_BACKUP_PUBLIC_KEY.',
+  },
   OTHER_WRITER: {
     fr: 'Un autre exemplaire de ce site écrit ses sauvegardes au même endroit. Arrêtez-le, ou déclarez-le comme copie d’essai.',
     en: 'Another instance of this site writes its backups to the same place. Stop it, or mark it as a test copy.',
@@ -193,6 +197,10 @@ export const backupRefusals = {
   KEY_INVALID: {
     fr: 'Collez la clé publique en entier. Elle commence par « age1 ».',
     en: 'Paste the whole public key. It starts with “age1”.',
+  },
+  KEY_NEEDED: {
+    fr: 'Les sauvegardes envoyées à un compartiment sont chiffrées. Créez une clé de chiffrement, puis collez ici sa première ligne.',
+    en: 'Backups that go to a bucket are encrypted. Create an encryption key, then paste its first line here.',
   },
   KEY_PRIVATE: {
     fr: 'Ceci contient la clé privée : gardez-la pour vous. Collez seulement la clé publique, qui commence par « age1 ».',

@@ -9,7 +9,7 @@ import type { RestoreState } from '../restore/rules.ts';
 import { type Backup, type BackupFault, type BackupSettings, backupFault } from './rules.ts';
 import { decryptSecret } from './secret.rules.ts';
 
-/** Null until somebody chooses, on an upgraded instance. */
+/** Null on the example, until somebody chooses. */
 export async function findBackupSettings({ db }: Pick<Ctx, 'db'>): Promise<BackupSettings | null> {
   const { rows } = await sql<BackupSettings>`
     select series, state, changed_at as "changedAt", bucket, public_key as "publicKey",
@@ -49,30 +49,39 @@ export async function readBackupStatus(ctx: Pick<Ctx, 'db' | 'now' | 'hosting'>)
   const backups = settings ? await listBackups(ctx) : [];
   const target = host && settings?.state === 'on' ? targetOf(host, settings) : null;
   const moved = target && target.disk !== 'other' && settings?.outsidePlace ? 'MOVED' : null;
+  const unencrypted = host && target && settings && lacksKey(host, settings) ? 'NOT_ENCRYPTED' : null;
   return {
     restore,
     settings,
     backups,
     lastGood: backups.find(({ state }) => state === 'checked'),
-    fault: host ? (backupFault(settings, backups, ctx.now()) ?? moved) : null,
+    fault: host ? (backupFault(settings, backups, ctx.now()) ?? unencrypted ?? moved) : null,
     target,
   };
 }
 
+/** Nothing goes to a bucket unencrypted: until there is a key, backups are made in the server's folder. */
+function lacksKey(host: BackupHost, { bucket, publicKey }: BackupSettings): boolean {
+  const usesBucket = host.isPlaceFixed ? host.hasFixedBucket : bucket !== null;
+  return usesBucket && (host.fixedPublicKey ?? publicKey) === null;
+}
+
 function targetOf(host: BackupHost, settings: BackupSettings): BackupTarget {
   const publicKey = host.fixedPublicKey ?? settings.publicKey;
-  if (settings.bucket && !host.isPlaceFixed)
+  if (publicKey && settings.bucket && !host.isPlaceFixed)
     return { place: bucketAddress(settings.bucket), disk: 'other', publicKey };
-  const { place, disk } = host.destination(null);
+  const { place, disk } = lacksKey(host, settings) ? host.folder() : host.destination(null);
   return { place, disk, publicKey };
 }
 
 export async function openDestination(
   ctx: Ctx,
   host: BackupHost,
-  { bucket }: BackupSettings,
+  settings: BackupSettings,
   signal?: AbortSignal,
 ): Promise<BackupDestination> {
+  const { bucket } = settings;
+  if (lacksKey(host, settings)) return host.folder(signal);
   if (!bucket || host.isPlaceFixed) return host.destination(null, signal);
   const secretAccessKey = decryptSecret(bucket.encryptedSecret, await secretsKey(ctx));
   if (secretAccessKey === null) throw new BackupFailed('SECRET');

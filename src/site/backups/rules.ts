@@ -42,6 +42,7 @@ export type BackupFault =
   | 'PAUSED'
   | 'NOT_DELETED'
   | 'MOVED'
+  | 'NOT_ENCRYPTED'
   | 'OTHER_WRITER';
 
 const hourMs = 3_600_000;
@@ -51,6 +52,11 @@ const kept = { newest: 3, days: 7, weeks: 5 };
 
 export function backupName(series: string, at: Date, isEncrypted: boolean): string {
   return `totem-${series}-${at.toISOString().replace(/:|\.\d+/g, '')}.tar.gz${isEncrypted ? '.age' : ''}`;
+}
+
+/** The copy of the signing key's file, beside a site's unencrypted backups. */
+export function keyCopyName(series: string): string {
+  return `signing-keys-${series}.json`;
 }
 
 export interface NamedBackup {

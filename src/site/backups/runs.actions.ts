@@ -25,13 +25,10 @@ async function store(ctx: Ctx, statement: RawBuilder<unknown>): Promise<number> 
 }
 
 /** At a start. It changes nothing once somebody has chosen. */
-export async function startBackups(
-  ctx: Ctx,
-  { sendsAlerts }: { readonly sendsAlerts: boolean },
-): Promise<void> {
+export async function startBackups(ctx: Ctx): Promise<void> {
   await store(
     ctx,
-    sql`insert into totem.backup_settings (state, changed_at, sends_alerts) values ('on', ${ctx.now()}, ${sendsAlerts})
+    sql`insert into totem.backup_settings (state, changed_at, sends_alerts) values ('on', ${ctx.now()}, true)
       on conflict do nothing`,
   );
 }
@@ -71,7 +68,7 @@ export async function runDueBackup(ctx: Ctx, host: BackupHost, { signal, log }: 
     const made = { name, series: settings.series, bytes: report.bytes };
     const left = await deleteOld(ctx, destination, made);
     await storeList(ctx, destination.place, left, name);
-    await deleteOldAtFormerPlace(ctx, host.destination(null, signal), destination, made, left);
+    await deleteOldAtFormerPlace(ctx, host.folder(signal), destination, made, left);
   } catch (error) {
     const failure = signal.aborted ? 'INTERRUPTED' : failureOf(error);
     const detail = error instanceof Error ? error.message : String(error);

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { newKeyFile } from '#cli/backup/encryption.ts';
 import { healthReadings } from '#cli/health-metrics.ts';
 import { createHosting } from '#cli/hosting.ts';
 import { Scheduler } from '#journal/scheduler/actions.ts';
@@ -24,6 +25,8 @@ import { backupSettingsPath, healthPath } from '../backups/rules.ts';
 import { startBackups } from '../backups/runs.actions.ts';
 import { healthWords } from './messages.ts';
 
+const [publicKey = ''] = (await newKeyFile()).split('\n');
+
 const alerts = async (world: World): Promise<number> =>
   (await outbox(world, { to: administratorEmail })).filter(({ body }) => body.includes(healthPath)).length;
 
@@ -32,43 +35,43 @@ const metric = async ({ ctx, parts }: World, name: string): Promise<number | und
     .find((one) => one.name === name)
     ?.read();
 
-onEmpty(
-  'an upgraded site is offered backups; a bucket that is down is a task, a mail and a metric',
-  async (world) => {
-    const bucket = await mockBucket();
-    host(world, settingsWith({ ...withMail, TOTEM_BACKUP_ALLOW: 'loopback' }));
+onEmpty('a bucket that is down is a task, a mail and a metric', async (world) => {
+  const bucket = await mockBucket();
+  host(world, settingsWith({ ...withMail, TOTEM_BACKUP_ALLOW: 'loopback' }));
+  await startBackups(world.ctx);
+  const anna = await signInAdministrator(world);
+  const settings = await anna.follow(await anna.get('/mon-espace'), healthWords.backupStep);
+  const saved = await anna.send(settings.form(backupWords.save), {
+    place: 'bucket',
+    ...bucket.s3,
+    publicKey,
+  });
+  saved.shows(backupWords.running);
+  assert.partialDeepStrictEqual(await lastEntry(world), {
+    event: 'backups.configured',
+    role: 'administrator',
+  });
+  assert.deepEqual(await tablesWith(world, bucket.s3.secretAccessKey), []);
+
+  bucket.faults.add('down');
+  for (const time of ['09:01', '09:30', '10:02']) {
+    world.at(`2026-11-23T${time}:00Z`);
     await runTask(world, 'backups');
-    assert.deepEqual(await storedRows(world, 'totem.backup'), []);
-    const anna = await signInAdministrator(world);
-    const settings = await anna.follow(await anna.get('/mon-espace'), healthWords.offer);
-    const saved = await anna.send(settings.form(backupWords.save), { place: 'bucket', ...bucket.s3 });
-    saved.shows(backupWords.running);
-    assert.partialDeepStrictEqual(await lastEntry(world), {
-      event: 'backups.configured',
-      role: 'administrator',
-    });
-    assert.deepEqual(await tablesWith(world, bucket.s3.secretAccessKey), []);
+  }
+  assert.equal((await storedRows(world, 'totem.backup', { failure: 'BUCKET' })).length, 2);
+  assert.deepEqual([await alerts(world), await metric(world, 'totem_backup_failed')], [1, 1]);
+  const status = await anna.follow(await anna.get('/mon-espace'), backupWords.failed);
+  status.shows(backupFaults.BUCKET, healthWords.toCheck);
+  await anna.send(status.form(backupWords.now));
+  assert.partialDeepStrictEqual(await storedRow(world, 'totem.backup_settings'), { is_requested: true });
 
-    bucket.faults.add('down');
-    for (const time of ['09:01', '09:30', '10:02']) {
-      world.at(`2026-11-23T${time}:00Z`);
-      await runTask(world, 'backups');
-    }
-    assert.equal((await storedRows(world, 'totem.backup', { failure: 'BUCKET' })).length, 2);
-    assert.deepEqual([await alerts(world), await metric(world, 'totem_backup_failed')], [1, 1]);
-    const status = await anna.follow(await anna.get('/mon-espace'), backupWords.failed);
-    status.shows(backupFaults.BUCKET, healthWords.toCheck);
-    await anna.send(status.form(backupWords.now));
-    assert.partialDeepStrictEqual(await storedRow(world, 'totem.backup_settings'), { is_requested: true });
-
-    await anna.send((await anna.get(backupSettingsPath)).form(backupWords.save), { place: 'none' });
-    assert.equal(await metric(world, 'totem_backup_failed'), 0);
-    bucket.faults.clear();
-    await anna.send((await anna.get(backupSettingsPath)).form(backupWords.save), { place: 'bucket' });
-    assert.partialDeepStrictEqual(await storedRow(world, 'totem.backup_settings'), { state: 'on' });
-    bucket.close();
-  },
-);
+  await anna.send((await anna.get(backupSettingsPath)).form(backupWords.save), { place: 'none' });
+  assert.equal(await metric(world, 'totem_backup_failed'), 0);
+  bucket.faults.clear();
+  await anna.send((await anna.get(backupSettingsPath)).form(backupWords.save), { place: 'bucket' });
+  assert.partialDeepStrictEqual(await storedRow(world, 'totem.backup_settings'), { state: 'on' });
+  bucket.close();
+});
 
 onEmpty('a private address, a refused key or a wrong public key is not saved', async (world) => {
   const bucket = await mockBucket('DeleteObject');
@@ -77,7 +80,8 @@ onEmpty('a private address, a refused key or a wrong public key is not saved', a
   const settings = await anna.get(backupSettingsPath);
   const refusals = async (answers: Record<string, string>): Promise<unknown> =>
     (await anna.send(settings.form(backupWords.save), answers)).refusals(backupRefusals);
-  const entered = { place: 'bucket', ...bucket.s3 };
+  const entered = { place: 'bucket', ...bucket.s3, publicKey };
+  assert.deepEqual(await refusals({ ...entered, publicKey: '' }), { publicKey: 'KEY_NEEDED' });
   assert.deepEqual(await refusals(entered), { endpoint: 'ADDRESS' });
   assert.equal(bucket.objects.size, 0);
   const allowing = settingsWith({ TOTEM_BACKUP_ALLOW: 'loopback' });
@@ -87,16 +91,19 @@ onEmpty('a private address, a refused key or a wrong public key is not saved', a
   assert.deepEqual(await refusals(entered), { bucket: 'BUCKET_REFUSED' });
   assert.deepEqual(await refusals({ ...entered, secretAccessKey: '' }), { secretAccessKey: 'SECRET_NEEDED' });
   const keyFile = await anna.download(backupSettingsPath, settings.form(backupWords.newKey).bodyWith({}));
-  const [publicKey = '', privateKey = ''] = keyFile.toString().split('\n');
+  const [firstLine = '', privateKey = ''] = keyFile.toString().split('\n');
   assert.deepEqual(await refusals({ publicKey: privateKey }), { publicKey: 'KEY_PRIVATE' });
-  assert.deepEqual(await refusals({ publicKey: publicKey.slice(0, -1) }), { publicKey: 'KEY_INVALID' });
+  assert.deepEqual(await refusals({ publicKey: firstLine.slice(0, -1) }), { publicKey: 'KEY_INVALID' });
   world.at('2026-11-23T09:31:00Z');
-  assert.match((await anna.send(settings.form(backupWords.save), { publicKey })).path, /^\/connexion/);
+  assert.match(
+    (await anna.send(settings.form(backupWords.save), { publicKey: firstLine })).path,
+    /^\/connexion/,
+  );
   assert.deepEqual(await storedRows(world, 'totem.backup_settings'), []);
   bucket.close();
 });
 
-onEmpty('a failing task is mailed each week, and not after an upgrade', async (world) => {
+onEmpty('a failing task is mailed each week, once alerts are on', async (world) => {
   const task = { name: 'trial', every: { minutes: 1 }, run: () => Promise.reject(new Error('Zqfault')) };
   const scheduler = new Scheduler(world.ctx, [task], { publicUrl: '', log: () => {} });
   host(world, settingsWith({ ...withMail, TOTEM_BACKUP: 'false' })).scheduler = scheduler;
@@ -120,7 +127,7 @@ onEmpty('a failing task is mailed each week, and not after an upgrade', async (w
 
 onEmpty('the starting steps begin with a passkey or a test mail', async (world) => {
   host(world, settingsWith({}));
-  await startBackups(world.ctx, { sendsAlerts: true });
+  await startBackups(world.ctx);
   const anna = await signInAdministrator(world);
   const steps = async () => (await anna.get('/mon-espace')).find('region', workspaceWords.firstSteps);
   (await steps()).shows(healthWords.passkeyStep, healthWords.lockOut, healthWords.backupStep);
@@ -137,7 +144,7 @@ onEmpty('a download needs the host’s consent and a fresh sign-in, and is journ
   const folder = join(settings.dataFolder, 'backups');
   mkdirSync(folder);
   for (const name of ['kept', 'other']) writeFileSync(join(folder, name), name);
-  await startBackups(world.ctx, { sendsAlerts: true });
+  await startBackups(world.ctx);
   await sqlOn(world, `insert into totem.backup values ('kept', $1, 'checked', $2)`, [
     folder,
     world.ctx.now(),

@@ -89,8 +89,8 @@ export const healthWords = {
     en: 'It is in the last encrypted backup.',
   },
   keyNotSaved: {
-    fr: 'Elle n’est pas dans la dernière sauvegarde. Chiffrez les sauvegardes pour l’y inclure, ou gardez une copie de signing-keys.json.',
-    en: 'It is not in the last backup. Encrypt backups to include it, or keep a copy of signing-keys.json.',
+    fr: 'Elle ne quitte ce disque que dans une sauvegarde chiffrée. Chiffrez les sauvegardes, ou gardez ailleurs une copie de signing-keys.json.',
+    en: 'It leaves this disk only in an encrypted backup. Encrypt backups, or keep a copy of signing-keys.json elsewhere.',
   },
   versions: { fr: 'Versions', en: 'Versions' },
   nodeTitle: { fr: 'Node doit être mis à jour', en: 'Node needs updating' },
@@ -115,7 +115,6 @@ export const healthWords = {
     fr: (day: string): string => `Totem connaît les avis de sécurité de Node jusqu’au ${day}.`,
     en: (day: string): string => `Totem knows of Node’s security advisories up to ${day}.`,
   },
-  offer: { fr: 'Activer les sauvegardes automatiques', en: 'Turn on automatic backups' },
   backupStep: { fr: 'Garder les sauvegardes hors de ce serveur', en: 'Keep backups away from this server' },
   passkeyStep: {
     fr: 'Ajouter une clé d’accès pour pouvoir vous reconnecter',

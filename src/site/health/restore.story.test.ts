@@ -1,9 +1,12 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, readdirSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
+import { newKeyFile } from '#cli/backup/encryption.ts';
 import { record } from '#journal/record.ts';
 import { ok } from '#kit/base/result.ts';
 import { siteMaySendUnasked } from '#kit/context/site-mode.ts';
+import { formatInstant } from '#kit/dates/instant.ts';
+import { formWords } from '#kit/forms/messages.ts';
 import { frameWords } from '#kit/http/messages.ts';
 import { deliverOutbox } from '#people/outbox/delivery.actions.ts';
 import { mailingWords } from '#people/outbox/mailing.messages.ts';
@@ -31,6 +34,7 @@ import { backupWords } from '../backups/messages.ts';
 import { readBackupStatus } from '../backups/queries.ts';
 import { backupSettingsPath, healthPath } from '../backups/rules.ts';
 import { startBackups } from '../backups/runs.actions.ts';
+import { siteWords } from '../posts/messages.ts';
 import { settleSiteMode } from '../restore/actions.ts';
 import { type FinishedRestore, finishRestore } from '../restore/finish.actions.ts';
 import { modeWords, restoreWords } from '../restore/messages.ts';
@@ -82,9 +86,79 @@ onEmpty(
       mode: 'live',
     });
     assert.ok(!(await anna.get('/')).body.includes(frameWords.testCopy.fr));
-    assert.deepEqual([await sent(), await modeAt(world, first)], [0, 'unconfirmed']);
+    assert.deepEqual([await sent(), await modeAt(world, first)], [0, 'held']);
   },
 );
+
+onEmpty(
+  'a copied folder at another address is held like a restore, until it is called live',
+  async (world) => {
+    host(world, settingsWith({ ...withMail, PUBLIC_URL: second }));
+    const anna = await signInAdministrator(world);
+    const sent = async (): Promise<number> => (await deliverOutbox(world.ctx, { send: async () => {} })).sent;
+    await sent();
+    assert.deepEqual(
+      [await modeAt(world, 'http://localhost:3000'), await modeAt(world, first)],
+      ['live', 'live'],
+    );
+    await anna.send((await anna.get(healthPath)).form(healthWords.test));
+    assert.deepEqual(
+      [await modeAt(world, second), await modeAt(world, second), await sent()],
+      ['held', 'held', 0],
+    );
+    assert.equal((await readBackupStatus(world.ctx)).target, null);
+    (await anna.follow(await anna.get('/mon-espace'), restoreWords.task)).shows(modeWords.held, first);
+    await settleSiteMode(world.ctx, second, 'live');
+    assert.deepEqual([await sent(), await modeAt(world, second)], [1, 'live']);
+  },
+);
+
+for (const how of ['restored', 'copied'] as const)
+  onPeople(`on a ${how} site, a scheduled post waits until a person schedules it again`, async (world) => {
+    let lead = await world.enter('mandate/territory-lead');
+    const path = '/actualites/annonce';
+    await lead.send((await lead.get('/actualites/nouvelle')).form(formWords.publish), {
+      titleFr: 'Annonce',
+      bodyFr: 'Texte',
+      publishDay: '23/11/2026',
+      publishHour: '12h',
+    });
+    const statusAt = async (time: string): Promise<number> => {
+      world.at(`2026-11-23T${time}:00Z`);
+      await runTask(world, 'posts');
+      return (await world.visitor().get(path)).status;
+    };
+    await modeAt(world, first);
+    waitAMinute(world);
+    if (how === 'restored') await restore(world);
+    const address = how === 'restored' ? first : second;
+    await modeAt(world, address);
+    assert.equal(await statusAt('11:01'), 404);
+    await settleSiteMode(world.ctx, address, 'live');
+    assert.equal(await statusAt('11:02'), 404);
+
+    host(world, settingsWith({}));
+    Object.assign(world.parts, { demo: true });
+    lead = await world.enter('mandate/territory-lead');
+    const post = await lead.follow(await lead.get('/mon-espace'), siteWords.heldTask);
+    post.shows((lang) => siteWords.held[lang](formatInstant(new Date('2026-11-23T11:00Z'), lang)));
+    await lead.send((await lead.follow(post, siteWords.reschedule)).form(siteWords.save), {
+      publishHour: '14h',
+    });
+    (await lead.get('/mon-espace')).lacks(siteWords.heldTask);
+    assert.deepEqual([await statusAt('12:59'), await statusAt('13:00')], [404, 200]);
+  });
+
+story('a restored site signs no credential until it is confirmed', async (world) => {
+  const issued = async (): Promise<number> => {
+    await runTask(world, 'credentials', { publicUrl: second });
+    return (await storedRows(world, 'proof.credential', { origin: second })).length;
+  };
+  await restore(world);
+  assert.equal(await issued(), 0);
+  await settleSiteMode(world.ctx, second, 'live');
+  assert.ok((await issued()) > 0);
+});
 
 onEmpty(
   'after a restore, waiting and automatic mail is held until it is confirmed or discarded',
@@ -155,9 +229,13 @@ story('a site’s own record names nobody and changes nothing; a later one hides
     ),
     'register.actor': await sqlOn(world, `select id from register.actor where visibility = 'public' limit 1`),
     'register.figures': await sqlOn(world, 'select id, actor_id from register.actor_figure limit 1'),
+    'site.post_withdrawal': await sqlOn(
+      world,
+      'select id from site.post where id not in (select post_id from site.post_withdrawal) limit 1',
+    ),
   };
   const later = { ...record, since: world.ctx.now().getTime(), obligations, numbers: { act_: ['90'] } };
-  assert.deepEqual((await restore(world, later)).applied, { ...nothing, access: 1, hidden: 2, numbers: 1 });
+  assert.deepEqual((await restore(world, later)).applied, { ...nothing, access: 1, hidden: 3, numbers: 1 });
   assert.deepEqual((await restore(world, later)).applied, nothing);
   assert.equal((await storedRows(world, 'journal.entry', { event: 'backup.restored' })).length, 3);
 });
@@ -171,7 +249,7 @@ onEmpty(
     const anna = await signInAdministrator(world);
     const save = async (answers = {}): Promise<unknown> =>
       anna.send((await anna.get(backupSettingsPath)).form(backupWords.save), answers);
-    await save({ place: 'bucket', ...bucket.s3 });
+    await save({ place: 'bucket', ...bucket.s3, publicKey: (await newKeyFile()).split('\n')[0] });
     bucket.close();
     host(world, settingsWith({ TOTEM_BACKUP_FOLDER: usual.dataFolder }));
     await save();
@@ -190,7 +268,7 @@ onEmpty(
 onEmpty('the record is written beside the backups, and not by a copy', async (world) => {
   const folder = filesFolder();
   host(world, settingsWith({ TOTEM_BACKUP_FOLDER: folder }));
-  await startBackups(world.ctx, { sendsAlerts: false });
+  await startBackups(world.ctx);
   for (const [mode, files] of [
     ['copy', 0],
     ['live', 1],

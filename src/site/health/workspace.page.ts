@@ -8,7 +8,10 @@ import { heldMailNotice, listPasskeys, passkeysPath } from '#people/public.ts';
 import { backupWords } from '../backups/messages.ts';
 import { readBackupStatus } from '../backups/queries.ts';
 import { backupSettingsPath, healthPath } from '../backups/rules.ts';
-import { sitePermissions } from '../core/permissions.ts';
+import { mayEditSite, sitePermissions } from '../core/permissions.ts';
+import { siteState } from '../core/site.queries.ts';
+import { siteWords } from '../posts/messages.ts';
+import { listPosts } from '../posts/queries.ts';
 import { restoreWords } from '../restore/messages.ts';
 import { restorePath } from '../restore/rules.ts';
 import { healthWords as w } from './messages.ts';
@@ -19,7 +22,7 @@ const administers = (viewer: Viewer): boolean => may(viewer, sitePermissions, 's
 
 export const healthWorkspace: WorkspaceSource = {
   tools: (viewer) => (administers(viewer) ? [setting(healthPath, backupWords.health, w.about)] : []),
-  tasks,
+  tasks: async (ctx, viewer) => [...(await tasks(ctx, viewer)), ...(await heldPosts(ctx, viewer))],
   firstSteps,
 };
 
@@ -35,12 +38,16 @@ async function tasks(ctx: Ctx, viewer: Viewer): Promise<Task[]> {
     ...backupProblems(status),
     ...serverProblems(await failingTasks(ctx), hosting.freeBytes()),
   ];
-  const isOffered = hosting.backups && !status.settings && !hosting.isExample;
   return [
     ...(status.restore.needsReview ? [{ path: restorePath, label: restoreWords.task, due: null }] : []),
     ...problems.map(({ title }) => ({ path: healthPath, label: title, due: null })),
-    ...(isOffered ? [{ path: backupSettingsPath, label: w.offer, due: null }] : []),
   ];
+}
+
+async function heldPosts(ctx: Ctx, viewer: Viewer): Promise<Task[]> {
+  if (!ctx.hosting || !mayEditSite(viewer, 'post.write', await siteState(ctx), ctx.territory)) return [];
+  const posts = await listPosts(ctx, { state: 'held' });
+  return posts.map(({ path, title }) => ({ path, label: siteWords.heldTask, detail: title, due: null }));
 }
 
 /** The whole team is warned of a lock-out. The other steps are the administrator's. */

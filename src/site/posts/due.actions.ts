@@ -3,11 +3,13 @@ import { record } from '#journal/record.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { liftWithdrawal } from './actions.ts';
+import { isHeld } from './queries.ts';
 
 /** Each gets a journal entry, which renews the cached pages and wakes the webhooks. */
 export async function publishDuePosts(ctx: Ctx): Promise<void> {
   const due = sql<{ id: string; at: Date }>`
-    select id, publish_at as at from site.post where publish_at <= ${ctx.now()} and deleted_at is null`;
+    select id, publish_at as at from site.post
+    where publish_at <= ${ctx.now()} and deleted_at is null and not ${isHeld}`;
   for (const { id } of (await due.execute(ctx.db)).rows)
     await record<null, 'NOT_DUE'>(
       ctx,

@@ -34,7 +34,11 @@ export function PostList({
               {firstParagraph(post.body[visit.lang])}
             </p>
             {post.publishAt && (
-              <p>{siteWords.scheduled[visit.lang](formatInstant(post.publishAt, visit.lang))}</p>
+              <p>
+                {siteWords[post.isHeld ? 'held' : 'scheduled'][visit.lang](
+                  formatInstant(post.publishAt, visit.lang),
+                )}
+              </p>
             )}
             {post.cover && <PostImg visit={visit} post={post} image={post.cover} />}
           </li>

@@ -71,6 +71,16 @@ export const siteWords = {
     fr: (when: string) => `Publication programmée le ${when}. D’ici là, seule votre équipe la voit.`,
     en: (when: string) => `Scheduled for ${when}. Until then, only your team sees it.`,
   },
+  held: {
+    fr: (when: string) =>
+      `La publication prévue le ${when} est suspendue : ce site a été restauré, copié ou déplacé. Publiez-la, ou programmez-la de nouveau une fois le site confirmé.`,
+    en: (when: string) =>
+      `The publication planned for ${when} is on hold: this site was restored, copied or moved. Publish it, or schedule it again once the site is confirmed.`,
+  },
+  heldTask: {
+    fr: 'Vérifier une actualité programmée, en attente',
+    en: 'Check a scheduled post that is on hold',
+  },
   publishNowLead: {
     fr: 'Elles sont publiées maintenant, même si elles étaient programmées.',
     en: 'They are published now, even if they were scheduled.',

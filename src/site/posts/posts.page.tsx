@@ -199,9 +199,9 @@ function postActions({ lang }: Visit, { path, withdrawn, draft, publishAt }: Pos
   ];
 }
 
-function hiddenNotice({ lang }: Visit, { draft, publishAt }: Post): string {
+function hiddenNotice({ lang }: Visit, { draft, publishAt, isHeld }: Post): string {
   const w = inLang(siteWords, lang);
-  if (publishAt) return w.scheduled(formatInstant(publishAt, lang));
+  if (publishAt) return w[isHeld ? 'held' : 'scheduled'](formatInstant(publishAt, lang));
   return draft ? w.draft : w.unpublished;
 }
 

@@ -1,7 +1,8 @@
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import type { Said, WrittenText } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { inBoth } from '#kit/context/public-pages.ts';
+import { siteMaySendUnaskedSql } from '#kit/context/site-mode.ts';
 import { timeZone } from '#kit/dates/instant.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { type PlainParts, plainParts } from '#kit/db/plain-texts.ts';
@@ -48,6 +49,8 @@ export interface Post {
   readonly draft: boolean;
   /** When this draft is to be published. */
   readonly publishAt: Date | null;
+  /** Its date is not followed: see `isHeld`. */
+  readonly isHeld: boolean;
   readonly deletedAt: Date | null;
   /** Shown before and after the text. */
   readonly images: readonly PostImage[];
@@ -75,11 +78,19 @@ interface PostFilter {
   readonly limit?: number;
   readonly offset?: number;
   /** Only what is public, unless said. */
-  readonly state?: 'withdrawn' | 'any' | 'deleted too';
+  readonly state?: 'withdrawn' | 'held' | 'any' | 'deleted too';
 }
 
 /** The one rule of what visitors read. A scheduled post is a draft, and so withdrawn, until `publishDuePosts` publishes it. */
 const isPublic = sql<boolean>`(post.deleted_at is null and post.id not in (select post_id from site.post_withdrawal))`;
+
+/**
+ * A site that is not confirmed publishes no scheduled post. One that was scheduled before a restore or a move waits until a person
+ * schedules it again, since the original site may have called it off.
+ */
+export const isHeld: RawBuilder<boolean> = sql`(post.publish_at is not null and (not ${siteMaySendUnaskedSql} or exists (
+  select from totem.site_state where since is not null and not exists (select from journal.entry
+    where subject = 'site/post/' || post.id and event = 'post.scheduled' and entry.at > site_state.since))))`;
 
 type Version = SiteTables['site.post_version'];
 
@@ -126,7 +137,7 @@ export async function listPosts(ctx: Ctx, options: PostFilter): Promise<Post[]> 
     .selectAll('version')
     .select(['post.id', 'post.slug', 'post.happened_on', 'post.published_at', 'post.source'])
     .select(['post.address', 'post.placement', 'post.label_call', 'post.documents'])
-    .select(['post.publish_at', 'post.deleted_at'])
+    .select(['post.publish_at', 'post.deleted_at', isHeld.as('is_held')])
     .select(['withdrawal.at as withdrawn_at', 'draft.post_id as draft_id', images.as('images')])
     .select(plainParts('post', 'version.post_id', 'version.number').as('plain'))
     .where(await ownedBySite(ctx))
@@ -148,6 +159,7 @@ export async function listPosts(ctx: Ctx, options: PostFilter): Promise<Post[]> 
   if (options.limit !== undefined) query = query.limit(options.limit);
   if (options.state === undefined) query = query.where(isPublic);
   if (options.state === 'withdrawn') query = query.where('withdrawal.post_id', 'is not', null);
+  if (options.state === 'held') query = query.where(isHeld);
   if (options.state !== 'deleted too') query = query.where('post.deleted_at', 'is', null);
   if (options.slug !== undefined) query = query.where('post.slug', '=', options.slug);
   if (options.id !== undefined) query = query.where('post.id', '=', options.id);
@@ -169,6 +181,7 @@ export async function listPosts(ctx: Ctx, options: PostFilter): Promise<Post[]> 
     withdrawn: row.withdrawn_at !== null,
     draft: row.draft_id !== null,
     publishAt: row.publish_at,
+    isHeld: row.is_held,
     deletedAt: row.deleted_at,
     ...imagesOf(row, files),
     documents: row.documents ?? [],

@@ -64,8 +64,8 @@ function stateAt(before: RestoreState, address: string, now: Date): RestoreState
   if (before.mode !== 'live')
     return isSame ? { ...before, mode: 'unconfirmed', address } : { ...before, mode: 'held' };
   if (isSame || isLoopbackUrl(before.address ?? '')) return { ...before, address };
-  // No restore was run: the site has moved, and must go on working, or its database was copied by another tool.
-  return { ...before, mode: 'unconfirmed', address, since: now, backupAt: null, needsReview: true };
+  // No restore was run, and only a person can tell a site that has moved from a copy of its folder or database.
+  return { ...before, mode: 'held', since: now, heldSince: now, backupAt: null, needsReview: true };
 }
 
 /** At each start, before any task runs. `chosen` is the command's option. */

@@ -23,13 +23,13 @@ export const restoreWords = {
   },
   applied: {
     fr: (date: string): string =>
-      `Les effacements, refus d’e-mails, fins d’accès, chiffres masqués et derniers numéros sont repris jusqu’au ${date}. Tout le reste est à ressaisir.`,
+      `Les effacements, refus d’e-mails, fins d’accès, chiffres masqués, pages dépubliées et derniers numéros sont repris jusqu’au ${date}. Tout le reste est à ressaisir.`,
     en: (date: string): string =>
-      `Erasures, refusals of email, ended access, hidden figures and last numbers are carried over up to ${date}. Everything else must be entered again.`,
+      `Erasures, refusals of email, ended access, hidden figures, unpublished pages and last numbers are carried over up to ${date}. Everything else must be entered again.`,
   },
   missing: {
-    fr: 'Totem ne sait pas ce qui a suivi cette sauvegarde. Avant tout envoi, refaites les effacements et les désinscriptions, retirez les rôles et les jetons, et masquez les chiffres qui l’avaient été. Indiquez les derniers numéros attribués, sinon ils serviront deux fois.',
-    en: 'Totem does not know what followed this backup. Before any mailing, repeat the erasures and unsubscriptions, end the roles and tokens, and hide the figures that had been hidden. Enter the last numbers issued, or they will be used twice.',
+    fr: 'Totem ne sait pas ce qui a suivi cette sauvegarde. Avant tout envoi, refaites les effacements et les désinscriptions, retirez les rôles et les jetons, et masquez les chiffres et les pages qui l’avaient été. Indiquez les derniers numéros attribués, sinon ils serviront deux fois.',
+    en: 'Totem does not know what followed this backup. Before any mailing, repeat the erasures and unsubscriptions, end the roles and tokens, and hide the figures and pages that had been hidden. Enter the last numbers issued, or they will be used twice.',
   },
   payments: {
     fr: 'Les versements faits et les cotisations reçues depuis la sauvegarde sont absents, ou apparaissent comme dus. Comparez avec les relevés bancaires avant de payer ou de relancer.',
@@ -49,8 +49,8 @@ export const restoreWords = {
     en: (count: number): string => `Do not send the waiting emails (${count})`,
   },
   mailWaits: {
-    fr: 'Les e-mails en attente dans la sauvegarde sont peut-être déjà partis. Ils attendent que le site soit confirmé « en service », comme les rappels, les autres e-mails automatiques, les webhooks et la lecture du réseau.',
-    en: 'The emails that were waiting in the backup may already have been sent. They wait until the site is confirmed as live, as do reminders, other automatic emails, webhooks and the reading of the network.',
+    fr: 'Les e-mails en attente dans la sauvegarde sont peut-être déjà partis. Ils attendent que le site soit confirmé « en service », comme les rappels, les autres e-mails automatiques, les webhooks, la lecture du réseau et la signature des attestations. Les actualités et les envois programmés ne partent pas : leur équipe doit les programmer de nouveau.',
+    en: 'The emails that were waiting in the backup may already have been sent. They wait until the site is confirmed as live, as do reminders, other automatic emails, webhooks, the reading of the network and the signing of credentials. Scheduled posts and mailings do not go out: their team must schedule them again.',
   },
   save: { fr: 'Enregistrer', en: 'Save' },
   inDemo: {
@@ -66,12 +66,12 @@ export const modeWords = {
     en: 'This site was restored or moved. It sends its users’ new email, but deletes no file or earlier backup until an administrator confirms that it is the live site.',
   },
   held: {
-    fr: 'Ce site n’a pas l’adresse du site d’origine. Les e-mails, les webhooks, les sauvegardes et la suppression des fichiers attendent le choix d’un administrateur. L’équipe reçoit toujours ses liens de connexion.',
-    en: 'This site is not at the original site’s address. Email, webhooks, backups and the deletion of files wait for an administrator’s choice. Staff still get their sign-in links.',
+    fr: 'Ce site n’a pas l’adresse du site d’origine. Les e-mails, les webhooks, les publications programmées, les attestations, les sauvegardes et la suppression des fichiers attendent le choix d’un administrateur. L’équipe reçoit toujours ses liens de connexion.',
+    en: 'This site is not at the original site’s address. Email, webhooks, scheduled posts, credentials, backups and the deletion of files wait for an administrator’s choice. Staff still get their sign-in links.',
   },
   copy: {
-    fr: 'Ce site est une copie d’essai. Il n’envoie que les liens de connexion de l’équipe, ne fait aucune sauvegarde et ne supprime aucun fichier.',
-    en: 'This site is a test copy. It sends only staff sign-in links, makes no backups and deletes no files.',
+    fr: 'Ce site est une copie d’essai. Il n’envoie que les liens de connexion de l’équipe, ne publie aucune actualité programmée, ne signe aucune attestation, ne fait aucune sauvegarde et ne supprime aucun fichier.',
+    en: 'This site is a test copy. It sends only staff sign-in links, publishes no scheduled post, signs no credential, makes no backups and deletes no files.',
   },
 } as const satisfies Record<SiteMode, Said>;
 
