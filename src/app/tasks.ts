@@ -1,3 +1,4 @@
+import { secretBallotsTask } from '#council/votes/tasks.ts';
 import { eventRemindersTask } from '#events/reminders/tasks.ts';
 import { duesTask } from '#funding/awards/tasks.ts';
 import { closingGrantDrafts } from '#funding/public.ts';
@@ -101,6 +102,7 @@ export function recurringTasks(parts: TaskParts): RecurringTask[] {
     duesTask,
     withAreas(draftsTask([closingGrantDrafts, closingPlaceDrafts, closingLabelDrafts])),
     endingsTask,
+    secretBallotsTask,
     membershipsTask,
     withAreas(duesRemindersTask, 'members'),
     introductionsTask,

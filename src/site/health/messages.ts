@@ -149,6 +149,7 @@ const taskLabels: Readonly<Record<string, Said>> = {
   dues: { fr: 'Échéances des aides', en: 'Funding deadlines' },
   drafts: { fr: 'Rappels des brouillons', en: 'Draft reminders' },
   endings: { fr: 'Fins de rôles et d’accès', en: 'Expiring roles and access' },
+  'secret-ballots': { fr: 'Protection des scrutins secrets', en: 'Protecting secret ballots' },
   memberships: { fr: 'Adhésions', en: 'Memberships' },
   introductions: { fr: 'Mises en relation', en: 'Introductions' },
   'follow-ups': { fr: 'Relances', en: 'Follow-ups' },
