@@ -1,7 +1,7 @@
 // What `.ci/run` always runs. Every other test waits in its queue.
 import type { Kind } from './kinds.ts';
 
-const [oldestRelease, newestRelease] = ['2431bf4', 'c2007be21'];
+const [oldestRelease, newestRelease] = ['2431bf4', '88e26ce64'];
 
 /** Of the kinds that are otherwise queued: how the paths start. */
 export const coreFiles: readonly string[] = [

@@ -20,7 +20,7 @@ import { otherSteps } from './other-steps.ts';
 import { dump, fixture, readSnapshot, select } from './snapshot.ts';
 import { collected, type Story } from './stand-ins.ts';
 
-const [previous, release] = ['dca61ab00', 'c2007be21'];
+const [previous, release] = ['c2007be21', '88e26ce64'];
 
 /**
  * Story files under src/ or in test/stories/, and after `#` the rank of one story. With `!`, it must pass, and is kept whole.
@@ -28,16 +28,13 @@ const [previous, release] = ['dca61ab00', 'c2007be21'];
  */
 const storiesOf = {
   example: '',
-  'people-1': `label/council-note/pledges#5
-    label/dossier/word/word-import#1 label/follow-up/mission/mission#1 other-steps#2!`,
-  'people-2': `other-steps#3! other-steps#4! site/own-pages/documents#1 register/settings/layers#1
-    label/campaign/requests#1 other-steps#7!`,
-  'people-3': `label/campaign/requests#2 label/campaign/requests#4 other-steps#5!`,
-  'people-4': `label/campaign/personal#1 funding/payments/transfer-file#1`,
-  'people-5': `label/selection/labels#2 other-steps#6!`,
-  'people-6': `council/positions/positions#1 other-steps#8! other-steps#9!`,
-  'people-7': 'other-steps#1!',
-  'people-8': 'intake/drafts/drafts#3',
+  'people-1': 'other-steps#2! other-steps#8!',
+  'people-2': `other-steps#3! other-steps#4! other-steps#5! other-steps#6! other-steps#7!
+    site/posts/publishing#1 site/posts/publishing#2 site/posts/publishing#3`,
+  'people-3': 'other-steps#1!',
+  'people-4': 'outreach/missions/merge/merge#1',
+  'people-5': 'outreach/missions/merge/merge#4',
+  'people-6': 'label/import/import#11',
 };
 
 export type StoryInstance = keyof typeof storiesOf;

@@ -12,6 +12,7 @@ const releases = [
   { previous: '99730aa7', latest: '7153cd828', filledByMigration: [] },
   { previous: '7153cd828', latest: 'dca61ab00', filledByMigration: [] },
   { previous: 'dca61ab00', latest: 'c2007be21', filledByMigration: [] },
+  { previous: 'c2007be21', latest: '88e26ce64', filledByMigration: [] },
 ];
 
 for (const { previous, latest, filledByMigration } of releases)

@@ -29,7 +29,7 @@ import { dump, filesIn, type Snapshot, select, type Table, writeSnapshot } from 
 type Instance = 'own' | StoryInstance;
 
 /** Their stories create their own people, so only the public reads them. */
-const startEmpty: readonly Instance[] = ['people-7', 'people-8'];
+const startEmpty: readonly Instance[] = ['people-3', 'people-4', 'people-5', 'people-6'];
 
 const publicPaths =
   `/acteurs /acteurs.csv /acteurs.json /relations.csv /acteurs/chiffres.csv /actualites /chiffres /chiffres.csv /sources
@@ -99,7 +99,7 @@ async function fill(world: World, instance: Instance): Promise<string[]> {
     return fillCompanies(world);
   }
   const ctx = { ...world.ctx, author: { kind: 'system', id: 'example', mandateId: null } } as const;
-  const hasExample = ['example', 'people-1', 'people-6'].includes(instance);
+  const hasExample = ['example', 'people-1'].includes(instance);
   if (!startEmpty.includes(instance))
     await (hasExample ? loadExample(ctx, () => {}) : loadPeopleExample(ctx));
   if (instance === 'example') await loadExampleYear(ctx);
@@ -158,7 +158,7 @@ async function make(instance: Instance, dataFolder: string): Promise<Snapshot> {
     const checkpoint = await visitor().raw('/journal/point-de-controle.json');
     assert.equal(checkpoint.status, 200);
     return {
-      format: 9,
+      format: 10,
       content,
       takenAt: parts.now().toISOString(),
       // Again, since opening a personal link is recorded.

@@ -28,6 +28,7 @@ const steps = [
   { release: '7153cd828', from: '99730aa7-texts', day: '2026-12-07', question: null, format: 7 },
   { release: 'dca61ab00', from: '7153cd828-texts', day: '2026-12-08', question: null, format: 8 },
   { release: 'c2007be21', from: 'dca61ab00-texts', day: '2026-12-09', question: null, format: 9 },
+  { release: '88e26ce64', from: 'c2007be21-texts', day: '2026-12-10', question: null, format: 10 },
 ] as const;
 
 const [release = '', dataFolder = ''] = process.argv.slice(2);

@@ -1,26 +1,21 @@
 // Steps for the records that no story leaves on a shared instance. Runs in a checkout of the released version.
 import assert from 'node:assert/strict';
-import { papersWords } from '#council/papers/messages.ts';
-import { exampleId } from '#kit/base/ids.ts';
-import { noteWords } from '#label/council-note/messages.ts';
-import { privacyWords } from '#people/privacy/messages.ts';
+import { mailingsPath } from '#kit/lists/list.ts';
+import { mailingWords } from '#people/outbox/mailing.messages.ts';
+import { historyWords, writingWords } from '#people/outbox/mailings/messages.ts';
 import { memberWords } from '#register/memberships/messages.ts';
 import { membersPath } from '#register/memberships/rules.ts';
 import { personPaths } from '#register/persons/rules.ts';
-import { siteWords } from '#site/posts/messages.ts';
-import { saveForm } from '../harness/actor-steps.ts';
 import { apiAs } from '../harness/api-client.ts';
-import { convene, draftSitting } from '../harness/convocation-steps.ts';
-import { correct } from '../harness/corrections.ts';
-import { bringToAdvice, handOn } from '../harness/decision-steps.ts';
+import { publishEvent } from '../harness/community-steps.ts';
 import { addFact } from '../harness/fact-steps.ts';
 import { fileRehearsal } from '../harness/filed-candidature.ts';
 import { confirmImport, judgeList, someSource } from '../harness/import-steps.ts';
 import { storeIssuedDocuments } from '../harness/issued-files.ts';
 import { inviteLetter, rehearsal, signLetter } from '../harness/letter-steps.ts';
-import { fundPavilion, lisbon } from '../harness/mission-steps.ts';
-import { addCandidature, addTerritory, sqlOn } from '../harness/other-file.ts';
+import { addCompany, bookMeeting, fundPavilion, lisbon } from '../harness/mission-steps.ts';
 import { missionPlan } from '../harness/place-steps.ts';
+import { playedSitting } from '../harness/played-sitting.ts';
 import {
   chooseOwnFigures,
   chooseSelectedFigures,
@@ -28,39 +23,28 @@ import {
   waitAMinute,
 } from '../harness/publishing-steps.ts';
 import { runTask } from '../harness/scheduler.ts';
-import { openErasure, sendLetterPdf } from '../harness/signatory-steps.ts';
-import { storedRow, storedRows } from '../harness/stored.ts';
+import { deliveredMail } from '../harness/sent-mail.ts';
+import { storedRow } from '../harness/stored.ts';
 import { applyPreview, join, uploadPeople } from '../harness/subscriber-steps.ts';
 import { uploadLetter } from '../harness/support-steps.ts';
 import { rowsOf, save } from '../harness/table-steps.ts';
 import type { Visitor } from '../harness/visitor.ts';
+import type { Wording } from '../harness/wording.ts';
 import type { World } from '../harness/world.ts';
 import type { Story } from './stand-ins.ts';
 
-/** A funded mission is merged into one without funding. A third one is merged into it too, then restored. */
+/** A funded mission, with a request for a meeting, is merged into one without funding. */
 async function mergeMissions(world: World): Promise<void> {
   const { office, holder, awardId, ids } = await fundPavilion(world);
-  const territory = ids.get('armor') ?? '';
   const post = async (who: Visitor, path: string, fields: Record<string, string>) =>
     (await who.post(path, fields)).withStatus(200);
-  const announce = async (who: Visitor, nameFr: string, tie: string): Promise<string> => {
-    const plan = { ...missionPlan, startsOn: '2026-10-05', endsOn: '2026-10-08', nameFr, tie };
-    return (await post(who, '/international/nouvelle-mission', plan)).path;
-  };
-  const addDelegate = async (who: Visitor, path: string, actor: string, siren: string, contacts: string) => {
-    await post(who, `${path}/ajout`, { actor, siren });
-    await post(who, `${path}/resultats?saisie=reponse&entreprise=siren:${siren}`, { contacts });
-  };
-  await announce(office, missionPlan.nameFr, awardId);
-  await addDelegate(holder, lisbon, 'Libra', '000000109', '41');
-  await post(holder, `${lisbon}/resultats`, { asOf: '2026-10-20', source: 'Bilan', contacts: '5000' });
-  const kept = await announce(holder, 'Pavillon commun', territory);
-  await addDelegate(holder, kept, 'Orvane', '000000117', '12');
-  const restored = await announce(holder, 'Stand voisin', territory);
-  await addDelegate(holder, restored, 'Tessalis', '000000125', '7');
-  for (const other of [lisbon, restored])
-    await post(holder, `${kept}/fusion`, { other: other.split('/').at(-1) ?? '' });
-  (await correct(holder, `${restored}/annulation`, 'restore')).withStatus(200);
+  await post(office, '/international/nouvelle-mission', { ...missionPlan, tie: awardId });
+  const slug = await addCompany(world, holder, 'Libra', 'contact@libra.invalid');
+  await post(holder, `${lisbon}/ajout`, { actor: 'Libra' });
+  await bookMeeting(world, slug);
+  const plan = { ...missionPlan, nameFr: 'Pavillon commun', tie: ids.get('armor') ?? '' };
+  const { path } = await post(holder, '/international/nouvelle-mission', plan);
+  await post(holder, `${path}/fusion`, { other: lisbon.split('/').at(-1) ?? '' });
 }
 
 async function fileWithReceipt(world: World): Promise<void> {
@@ -97,14 +81,18 @@ async function recordDues(world: World): Promise<void> {
   const inTwoSteps = await add('Estival', { duesCents: 60_000, partPaidCents: 25_000 });
   await issueReceipt(inTwoSteps);
   waitAMinute(world);
-  await saveForm(team, inTwoSteps, { partPaidCents: '600' });
+  await api.done('PATCH', inTwoSteps.replace(membersPath, '/memberships'), { paid: true, notify: false });
   await add('Fauvel', { duesCents: null, paid: true });
   await add('Gardel', { partPaidCents: 12_050 });
-  await importFile(team, `${membersPath}/import`, [
+  const orders = [
     'Référence commande;Date de la commande;Statut de la commande;Nom adhérent;Prénom adhérent;Email payeur;Tarif;Montant tarif',
     '9001;14/01/2026 18:22;Validé;Fictive;Inès;ines@courrier.example;Étudiant;10,00',
     '9002;20/01/2026 09:03;Validé;Fictif;Rémi;remi@courrier.example;Individuel;50,00',
-  ]);
+  ];
+  await importFile(team, `${membersPath}/import`, orders);
+  waitAMinute(world);
+  const later = '9003;21/01/2026 10:40;Validé;Fictive;Zoé;zoe@courrier.example;Individuel;50,00';
+  await importFile(team, `${membersPath}/import`, [...orders, later]);
   await runTask(world, 'memberships');
   await storeIssuedDocuments(world);
 }
@@ -127,25 +115,6 @@ async function importPeople(world: World): Promise<void> {
   await importFile(team, personPaths.import, ['Email;Nom', 'eve@courrier.example;Ève Fictive'], {
     agreed: 'unknown',
   });
-}
-
-/** One signatory is erased. Another letter is withdrawn, and its PDF is deleted when its period ends. */
-async function removeLetters(world: World): Promise<void> {
-  const lead = await world.enter('mandate/territory-lead');
-  const [{ slug }] = await storedRows(world, 'label.candidature');
-  const letters = `/candidatures/${slug}/dossier/lettres`;
-  for (const [structure, name, email] of [
-    ['Club du Quai', 'Zoé Fictive', 'zoe@quai.invalid'],
-    ['Cercle Nord', 'Gaston Fictif', 'gaston@nord.invalid'],
-  ])
-    await sendLetterPdf(lead, `${letters}/ajout`, structure, { structure, name, email });
-  const administrator = await world.enter('mandate/administrator');
-  const erasure = await openErasure(administrator, 'zoe@quai.invalid');
-  (await administrator.send(erasure.form(privacyWords.erase), { confirm: true })).withStatus(200);
-  const { id } = await storedRow(world, 'label.letter_invitation', { structure_name: 'Cercle Nord' });
-  (await lead.post(`${letters}/${id}/revocation`, {})).withStatus(200);
-  world.at('2027-09-01T09:00:00Z');
-  await runTask(world, 'retention.letter-files');
 }
 
 async function defineIndicator(team: Visitor, nameFr: string, measure: string): Promise<void> {
@@ -197,36 +166,44 @@ async function hideFigures(world: World): Promise<void> {
   await figure('gravix', 'salaries-permanents', '130');
 }
 
-async function conveneWithSlides(world: World): Promise<void> {
-  const lead = await world.enter('mandate/territory-lead');
-  const clerk = await world.enter('mandate/council-secretariat');
-  const sitting = await draftSitting(clerk, { day: '2026-12-10' });
-  const note = await lead.get(`${rehearsal}/dossier/notes/${exampleId('council-note')}`);
-  await lead.send(note.form(noteWords.send), { slides: true });
-  await clerk.send((await clerk.get(`${sitting}/preparation`)).form(papersWords.add), {});
-  (await convene(clerk, sitting)).withStatus(200);
+/** One mailing is sent, one is paused after its first message, one is scheduled and one is a draft. */
+async function writeMailings(world: World): Promise<void> {
+  const team = await world.enter('mandate/territory-lead');
+  const write = async (subject: string, button: Wording, answers = {}) => {
+    waitAMinute(world);
+    const page = await team.get('/territoire/personnes/selection/courriel?selection=tout');
+    const text = `Bonjour,\n\n${subject} : du nouveau à la halle.`;
+    (await team.send(page.form(button), { subject, text, ...answers })).withStatus(200);
+    return `${mailingsPath}/${(await storedRow(world, 'people.mailing', { subject }))['id']}`;
+  };
+  await write('Lettre envoyée', mailingWords.send);
+  await deliveredMail(world);
+  const paused = await write('Lettre suspendue', mailingWords.send);
+  (await team.send((await team.get(paused)).form(historyWords.pause))).withStatus(200);
+  await write('Lettre prévue', mailingWords.send, { when: 'later', sendDay: '24/11/2027', sendHour: '9h' });
+  await write('Brouillon de lettre', writingWords.saveDraft);
 }
 
-async function announceLabel(world: World): Promise<void> {
-  const id = exampleId('candidature/lille');
-  await addTerritory(world, 'lille');
-  await addCandidature(world, { slug: 'lille', territory: 'lille', state: 'advised' });
-  await bringToAdvice(world);
-  await sqlOn(world, `update label.candidature set standing = 'real', edition_id = $2 where id = $1`, [
-    id,
-    exampleId('edition/lille'),
+async function importTicketsTwice(world: World): Promise<void> {
+  const team = await world.enter('mandate/territory-lead');
+  const id = await publishEvent(team, { titleEn: 'Startup coffee', descriptionEn: 'Come and meet us.' });
+  const lines = ['Prénom;Nom;Email', 'Ada;Fictive;ada@billets.example'];
+  await importFile(team, `/territoire/evenements/${id}/import`, lines);
+  waitAMinute(world);
+  await importFile(team, `/territoire/evenements/${id}/import`, [...lines, 'Bob;Fictif;bob@billets.example']);
+}
+
+/** Each ballot is stored by a transaction of its own, in the order of the seats. */
+async function voteInSecret(world: World): Promise<void> {
+  const play = playedSitting(world);
+  await play.arrive(1, 70);
+  await play.open();
+  await play.openItem(1);
+  const seats = Array.from({ length: 40 }, (_, rank) => rank + 1);
+  await play.vote(1, 'secret', [
+    { seats: seats.slice(0, 24), choice: 'for' },
+    { seats: seats.slice(24), choice: 'against' },
   ]);
-  await sqlOn(
-    world,
-    `insert into label.deposit (id, candidature_id, number, at, person_id, mandate_id, content, sha256, pieces)
-     select $1, $1, 1, at, person_id, mandate_id, content, sha256, pieces from label.deposit where id = $2`,
-    [id, exampleId('deposit/advised')],
-  );
-  const { office } = await handOn(world, 'labelled', {}, '/decisions/lille');
-  const authority = await world.enter('mandate/deciding-authority');
-  await authority.submit(await authority.get('/decisions/lille'), 'Signer la décision');
-  const proposed = await office.get('/actualites/nouvelle/labels/appel-lille');
-  (await office.send(proposed.form(siteWords.publish))).withStatus(200);
 }
 
 const steps: Readonly<Record<string, Story['work']>> = {
@@ -234,19 +211,10 @@ const steps: Readonly<Record<string, Story['work']>> = {
   'the rehearsal is filed with letters, and gets its receipt': fileWithReceipt,
   'dues are recorded, and get their receipts': recordDues,
   'files of people are imported': importPeople,
-  'letters are erased and withdrawn': removeLetters,
+  'mailings are written': writeMailings,
   'the team and a company hide figures': hideFigures,
-  'an event takes its registrations elsewhere': async (world) => {
-    const event = { title: 'Apéro', state: 'published', startsAt: '2026-12-10T18:00:00Z', venue: 'online' };
-    const api = await apiAs(world, 'territory-lead');
-    await api.done('POST', '/events', {
-      ...event,
-      place: 'https://visio.example/salle',
-      registrationUrl: 'https://billets.example/apero',
-    });
-  },
-  'a meeting is convened with slides and a draft resolution': conveneWithSlides,
-  'the office announces a label': announceLabel,
+  'two files give the same ticket': importTicketsTwice,
+  'the council votes in secret': voteInSecret,
 };
 
 export const otherSteps: readonly Story[] = Object.entries(steps).map(([name, work]) => ({ name, work }));

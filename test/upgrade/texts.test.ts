@@ -27,6 +27,7 @@ const markdownReleases = [
   '7153cd828',
   'dca61ab00',
   'c2007be21',
+  '88e26ce64',
 ];
 const firstLine = 'Calcul : 2*3*4 et 5*6, _brut_ et **sans gras**';
 
@@ -138,7 +139,8 @@ for (const release of ['2431bf4', 'bd009a60', ...markdownReleases])
     await assertAllShown(world, snapshot);
     // Since 0.7, the form's first button saved the post as a draft: it must stay out of the feed.
     const posts = texts.filter(
-      (one) => one.kind === 'post' && !['7153cd828', 'dca61ab00', 'c2007be21'].includes(one.release),
+      (one) =>
+        one.kind === 'post' && !['7153cd828', 'dca61ab00', 'c2007be21', '88e26ce64'].includes(one.release),
     );
     await assertExcerpts(world.visitor(), posts);
 
@@ -173,3 +175,4 @@ testBackup('99730aa7-texts', 'server', assertAllShown);
 testBackup('7153cd828-texts', 'server', assertAllShown);
 testBackup('dca61ab00-texts', 'server', assertAllShown);
 testBackup('c2007be21-texts', 'server', assertAllShown);
+testBackup('88e26ce64-texts', 'server', assertAllShown);

@@ -1,8 +1,7 @@
 // What a program may rely on in an export: its columns, its keyed lists and its definitions. It also runs in a release's checkout.
 import { parquetMetadata } from 'hyparquet';
 import { figureWords } from '#results/core/figures.messages.ts';
-import { csvRows } from '../requests/instance.ts';
-import type { Address } from '../requests/recording.ts';
+import { type Address, csvRows } from '../instance.ts';
 
 /** By place in the file, a list that may only grow at its end. A definition is a list of one text. */
 export type Layout = Record<string, string[]>;

@@ -6,7 +6,7 @@ import { routes } from '#app/routes.ts';
 import { usualAddress } from '../../harness/addresses.ts';
 import { filesFolder } from '../../harness/files-folder.ts';
 import { blankArchive, openInThread } from '../../harness/test-database.ts';
-import { type Instance, onInstance } from '../requests/instance.ts';
+import { type Instance, onInstance } from '../instance.ts';
 import { fixture, readSnapshot } from '../snapshot.ts';
 import { layoutOf, type RecordedExports, resultDefinitions } from './layout.ts';
 

@@ -1,0 +1,3 @@
+import { testDocuments } from './documents/check.ts';
+
+testDocuments('27228120');

@@ -1,3 +1,0 @@
-import { testExports } from './exports/replay.ts';
-
-testExports('7153cd828');

@@ -1,0 +1,3 @@
+import { testDocuments } from './documents/check.ts';
+
+testDocuments('88e26ce64');

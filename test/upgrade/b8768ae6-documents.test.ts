@@ -1,0 +1,3 @@
+import { testDocuments } from './documents/check.ts';
+
+testDocuments('b8768ae6');

@@ -1,3 +1,0 @@
-import { testRequests } from './requests/replay.ts';
-
-testRequests('b8768ae6');

@@ -1,3 +1,0 @@
-import { testExports } from './exports/replay.ts';
-
-testExports('c2007be21');

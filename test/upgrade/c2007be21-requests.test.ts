@@ -1,3 +1,0 @@
-import { testRequests } from './requests/replay.ts';
-
-testRequests('c2007be21', { rewords: true });

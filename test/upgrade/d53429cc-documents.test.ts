@@ -1,0 +1,3 @@
+import { testDocuments } from './documents/check.ts';
+
+testDocuments('d53429cc');

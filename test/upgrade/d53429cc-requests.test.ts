@@ -1,3 +1,0 @@
-import { testRequests } from './requests/replay.ts';
-
-testRequests('d53429cc');

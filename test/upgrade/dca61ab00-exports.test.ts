@@ -1,3 +1,0 @@
-import { testExports } from './exports/replay.ts';
-
-testExports('dca61ab00');
