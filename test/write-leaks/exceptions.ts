@@ -116,3 +116,6 @@ export const conflictTests: Readonly<Record<string, string>> = {
   '/territoire/pages-a-completer': 'src/register/completion/completion.story.test.ts',
   '/territoire/perimetre/modifier': 'src/register/settings/perimeter-conflict.story.test.ts',
 };
+
+/** By route and name, the hidden fields that carry an answer of the person, with what the post does without it: never more published, paid or mailed. */
+export const hiddenAnswers: Readonly<Record<string, string>> = {};

@@ -1,9 +1,10 @@
-// Three things that every form owes its user, tried on a form that a story is about to send. `forms.test.ts` judges them.
+// Four things that every form owes its user, tried on a form that a story is about to send. `forms.test.ts` judges them.
 import type { HTMLElement } from 'node-html-parser';
 import type { Connection } from '#kit/db/connection.ts';
 import type { Route } from '#kit/http/route.ts';
 import { isSecret } from '#kit/http/unsent/names.ts';
 import type { SentForm } from '../harness/visitor.ts';
+import type { OmittedField } from './hidden-fields.ts';
 import { checkLongLists, type ListCheck } from './long-lists.ts';
 import { type App, fieldsOf, formsAt, read } from './page-forms.ts';
 import { playTwoEdits, type TwoEdits } from './two-edits.ts';
@@ -14,6 +15,7 @@ export interface FormChecks {
   /** Null where the form edits nothing. */
   readonly twoEdits: TwoEdits | null;
   readonly longLists: readonly ListCheck[];
+  readonly omitted: readonly OmittedField[];
 }
 
 /** These may go on after their answer, and would then write after the rollback. */
@@ -24,6 +26,7 @@ export async function checkForm(
   newApp: () => App,
   route: Route,
   form: SentForm,
+  omit: (markup: readonly HTMLElement[]) => Promise<OmittedField[]>,
 ): Promise<FormChecks> {
   await connection.exec('savepoint form_checks');
   try {
@@ -31,6 +34,7 @@ export async function checkForm(
     const { page, markup } = await pageOf(app, route, form);
     const isSlow = worksAfterAnswer.test(route.path);
     return {
+      omitted: await omit(markup),
       longLists: isSlow ? [] : await checkLongLists(connection, newApp, form, markup),
       lostAtSignIn: route.gate.kind === 'public' ? null : await sendSignedOut(app, form, page),
       twoEdits: isSlow ? null : await playTwoEdits(connection, newApp, form, page),

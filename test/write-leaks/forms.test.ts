@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { root } from '../kinds.ts';
-import { conflictTests } from './exceptions.ts';
+import { conflictTests, hiddenAnswers } from './exceptions.ts';
 import { fewSteps, listLength } from './long-lists.ts';
 import type { Probe } from './probe.ts';
 
@@ -36,6 +36,15 @@ for (const [route, own] of Map.groupBy(probes, (probe) => probe.route)) {
         );
       }
     });
+  const omitted = own.flatMap(({ checks }) => checks.omitted);
+  if (omitted.length > 0)
+    test(`POST ${route} without one of its hidden fields is refused, or stores the same`, () => {
+      const faults = omitted.filter(
+        ({ name, status, differences }) =>
+          status >= 500 || (differences.length > 0 && !(`${route} ${name}` in hiddenAnswers)),
+      );
+      assert.deepEqual(faults, []);
+    });
   const edits = own.flatMap(({ checks }) => checks.twoEdits ?? []);
   if (edits.length > 0)
     test(`POST ${route}, sent after a second person's save, keeps that save or says that there is a conflict`, () => {
@@ -65,6 +74,12 @@ test('each edit form that is not played names an existing route and a test file'
     );
     assert.ok(file.endsWith('.test.ts') && existsSync(join(root, file)), file);
   }
+});
+
+test('hidden fields are left out, and some of those posts are refused', () => {
+  const omitted = probes.flatMap(({ checks }) => checks.omitted);
+  assert.ok(omitted.length > 500);
+  assert.ok(omitted.some(({ status }) => status >= 400));
 });
 
 test('every kind of list is found', () => {

@@ -14,6 +14,7 @@ import type { SentForm } from '../harness/visitor.ts';
 import { plan } from '../plan.ts';
 import { type Changes, changesOf } from './changes.ts';
 import { checkForm, type FormChecks } from './form-checks.ts';
+import { omitHiddenFields } from './hidden-fields.ts';
 import { addStrangers, type Stranger } from './strangers.ts';
 
 /** One form that writes when its owner sends it, and what happened when others did. */
@@ -106,7 +107,13 @@ export async function probe(
           ...summary(sent, control, stranger),
         });
       }
-    const checks = await checkForm(connection, () => createApp(fresh()), route, form);
+    const checks = await checkForm(
+      connection,
+      () => createApp(fresh()),
+      route,
+      form,
+      (markup) => omitHiddenFields(send, form, markup, control),
+    );
     const ownerRoles = owner.mandates.map((one) => one.role);
     const result: Probe = { route: route.path, key, story, ownerRoles, attempts, checks };
     appendFileSync(file, `${JSON.stringify(result)}\n`);

@@ -1,0 +1,79 @@
+// Sends a form again without each of its hidden fields. `forms.test.ts` requires a refusal, or the same stored result.
+import type { HTMLElement } from 'node-html-parser';
+import type { SentForm } from '../harness/visitor.ts';
+import type { Changes } from './changes.ts';
+
+export interface OmittedField {
+  readonly name: string;
+  readonly status: number;
+  /** The tables and columns in which the result is not that of the whole form. Empty after a refusal. */
+  readonly differences: readonly string[];
+}
+
+type Sent = Changes & { readonly status: number };
+
+/** On nearly every form, and read by the kit alone: they are left out together. */
+const kitFields = ['once', '_typing'];
+/** Ids, hashes and the secrets of links. */
+const randomText = /[\w-]{32,}/g;
+
+function without(body: SentForm['body'], names: readonly string[]): SentForm['body'] {
+  const copy = body instanceof FormData ? new FormData() : new URLSearchParams();
+  for (const [name, value] of body.entries()) if (!names.includes(name)) copy.append(name, value as string);
+  return copy;
+}
+
+/** By table and column, the values that were added and removed. */
+function valuesOf({ added, removed }: Changes): Map<string, string> {
+  const cells = [added, removed].flatMap((rows, sign) =>
+    rows
+      .filter(({ table }) => !table.startsWith('journal.'))
+      .flatMap(({ table, json }) =>
+        Object.entries(JSON.parse(json)).map(([column, value]) => ({
+          place: `${table}.${column}`,
+          text: `${sign} ${JSON.stringify(value).replace(randomText, 'id')}`,
+        })),
+      ),
+  );
+  const places = Map.groupBy(cells, ({ place }) => place);
+  return new Map(
+    [...places].map(([place, own]) => [
+      place,
+      own
+        .map(({ text }) => text)
+        .sort()
+        .join('\n'),
+    ]),
+  );
+}
+
+function differencesBetween(one: Changes, other: Changes): string[] {
+  const [first, second] = [valuesOf(one), valuesOf(other)];
+  const places = new Set([...first.keys(), ...second.keys()]);
+  return [...places].filter((place) => first.get(place) !== second.get(place));
+}
+
+/** `markup` is the form as its page draws it, and `control` what the whole form stores. */
+export async function omitHiddenFields(
+  send: (form: SentForm) => Promise<Sent>,
+  form: SentForm,
+  markup: readonly HTMLElement[],
+  control: Changes,
+): Promise<OmittedField[]> {
+  const inputs = markup.flatMap((one) => one.querySelectorAll('input[type=hidden]'));
+  const hidden = [...new Set(inputs.map((one) => one.getAttribute('name') ?? ''))].filter((name) =>
+    form.body.has(name),
+  );
+  const groups = Map.groupBy(hidden, (name) => (kitFields.includes(name) ? 'once' : name));
+  const omitted: OmittedField[] = [];
+  // Such as numbers from a sequence, which no rollback gives back.
+  let varying: string[] | undefined;
+  for (const [name, names] of groups) {
+    const sent = await send({ ...form, body: without(form.body, names) });
+    const isRefused = sent.status >= 400 || valuesOf(sent).size === 0;
+    const found = isRefused ? [] : differencesBetween(control, sent);
+    if (found.length > 0) varying ??= differencesBetween(control, await send(form));
+    omitted.push({ name, status: sent.status, differences: found.filter((one) => !varying?.includes(one)) });
+  }
+  return omitted;
+}
