@@ -68,8 +68,10 @@ export async function buildOwnSite(url: string, setUpLink: string, laureates: st
   await visitor.post('/actualites/nouvelle', {
     titleFr: 'Six champions fictifs pour la région',
     bodyFr: longSummary,
+    publish: 'yes',
   });
   await visitor.post('/actualites/nouvelle', {
+    publish: 'yes',
     titleFr: 'L’annuaire est ouvert',
     bodyFr: 'Ajoutez **votre entreprise**.',
   });

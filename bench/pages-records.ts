@@ -30,6 +30,7 @@ import { entrust, place, seat, session } from '../test/harness/jury-steps.ts';
 import { inviteLetter, letters, signLetter } from '../test/harness/letter-steps.ts';
 import { batchPreview } from '../test/harness/logo-steps.ts';
 import { mergeProfiles } from '../test/harness/merge-steps.ts';
+import { addPage, publishPage } from '../test/harness/page-steps.ts';
 import { addKey, allKeys, ownKeys } from '../test/harness/passkey-steps.ts';
 import { rehearsal, seatsFrom } from '../test/harness/rehearsal.ts';
 import { draftReport, publishReport } from '../test/harness/report-steps.ts';
@@ -423,13 +424,9 @@ async function onSite(as: Site): Promise<SeenPage[]> {
     'Texte en français': 'Un forum.',
   });
   await addImage(lead, `${post.path}/images`);
-  const draft = await lead.post('/territoire/pages', {
-    act: 'save',
-    titleFr: 'Équipe',
-    bodyFr: 'Une équipe.',
-    placement: 'footer',
-  });
-  const ownPage = await lead.submit(draft, 'Publier');
+  const editor = await addPage(lead, { titleFr: 'Équipe', placement: 'footer' }, 'Une équipe.');
+  await publishPage(lead, editor);
+  const ownPage = await lead.get('/pages/equipe');
   const images = [
     await addImage(lead, '/territoire/pages/accueil/images/partners'),
     await addImage(office, '/site/pages/programme/images/en-tete'),

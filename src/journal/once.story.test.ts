@@ -50,7 +50,14 @@ onEmpty('in a shared commit, the key of another form is refused and not reported
 
 onPeople('a post published and corrected under one key keeps the correction', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
-  const fields = { titleFr: 'Une clé', titleEn: 'One key', bodyFr: 'Avant.', bodyEn: 'Before.', once };
+  const fields = {
+    titleFr: 'Une clé',
+    titleEn: 'One key',
+    bodyFr: 'Avant.',
+    bodyEn: 'Before.',
+    once,
+    publish: 'yes',
+  };
   await lead.post('/actualites/nouvelle', fields);
   assert.equal((await lead.post('/en/actualites/nouvelle', fields)).status, 200, 'the same form in English');
   const form = await lead.get('/actualites/une-cle/modifier');

@@ -79,7 +79,8 @@ onPeople(
       'sources-2-publisher': 'REQUIRED',
       'sources-2-url': 'URL_INVALID',
     });
-    await editor.post(`${pages.home.editor}/en-tete`, { illustration: 'mountains' });
+    const { fields } = (await editor.get(`${pages.home.editor}/en-tete`)).form('Enregistrer');
+    await editor.post(`${pages.home.editor}/en-tete`, { ...fields, illustration: 'mountains' });
     assert.deepEqual((await editor.get(`${pages.home.editor}/en-tete`)).field('illustration').values, [
       'mountains',
     ]);
@@ -88,7 +89,7 @@ onPeople(
 
 onPeople('of two editors, the second is warned before replacing the first one’s text', async (world) => {
   const editor = await world.enter('mandate/territory-editor');
-  await editor.post('/actualites/nouvelle', { titleFr: 'Un', bodyFr: 'Texte' });
+  await editor.post('/actualites/nouvelle', { titleFr: 'Un', bodyFr: 'Texte', publish: 'yes' });
   for (const path of ['/territoire/pages/accueil/en-tete', '/actualites/un/modifier']) {
     const [first, second] = [await editor.get(path), await editor.get(path)];
     await editor.submit(first, 'Enregistrer', { Titre: 'Premier' });

@@ -71,6 +71,7 @@ story('a form sent twice publishes once', async (world) => {
   const editor = await world.enter('mandate/territory-editor');
   const fields = {
     ...(await editor.get('/actualites/nouvelle')).form('Publier').fields,
+    publish: 'yes',
     titleFr: 'Deux fois',
     titleEn: 'Twice',
     bodyFr: 'x',

@@ -77,6 +77,7 @@ async function publishUntilKilled(url: string, acknowledged: string[]): Promise<
         bodyEn: 'A text.',
         sourceTitle: '',
         sourceUrl: '',
+        publish: 'yes',
         once: randomUUID(),
       });
       if (page.status === 200 && page.body.includes(title)) acknowledged.push(title);

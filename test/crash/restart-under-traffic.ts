@@ -21,7 +21,14 @@ export async function signedInAsLead(url: string): Promise<Visitor> {
 }
 
 export function postFields(title: string, body = 'Un texte.'): Record<string, string> {
-  return { titleFr: title, titleEn: title, bodyFr: body, bodyEn: 'A text.', once: randomUUID() };
+  return {
+    titleFr: title,
+    titleEn: title,
+    bodyFr: body,
+    bodyEn: 'A text.',
+    publish: 'yes',
+    once: randomUUID(),
+  };
 }
 
 export async function until(isDone: () => boolean | Promise<boolean>): Promise<void> {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { formWords } from '#kit/forms/messages.ts';
 import { uploadWords } from '#kit/imports/messages.ts';
+import { privacyWords } from '#people/privacy/messages.ts';
 import { saveForm } from './actor-steps.ts';
 import { SeenPage, type Visitor } from './visitor.ts';
 import type { World } from './world.ts';
@@ -48,7 +49,11 @@ export async function publishEvent(
 export async function eraseAddress(world: World, email: string): Promise<void> {
   const administrator = await world.enter('mandate/administrator');
   const found = await administrator.get(`/donnees-personnelles?q=${email}`);
-  await administrator.post(`${found.root.querySelector('tbody a')?.getAttribute('href')}/effacement`, {
-    confirm: 'yes',
-  });
+  await eraseAt(administrator, found.root.querySelector('tbody a')?.getAttribute('href'));
+}
+
+/** `path` is the person's page among the personal data. */
+export async function eraseAt(administrator: Visitor, path: string | undefined): Promise<SeenPage> {
+  const page = await administrator.get(`${path}/effacement`);
+  return administrator.send(page.form(privacyWords.erase), { confirm: true });
 }

@@ -57,6 +57,7 @@ test('the same post published from 20 windows appears once', { skip }, async () 
       bodyEn: 'x',
       sourceTitle: '',
       sourceUrl: '',
+      publish: 'yes',
       once,
     }),
   );

@@ -7,6 +7,7 @@ import { declaredLinks, declaredReferences } from '#kit/context/declared-tables.
 import { writingWords } from '#label/dossier/writing/messages.ts';
 import { eraseExpiredMail } from '#people/privacy/retention.actions.ts';
 import { askLink, newestLink } from '../harness/claim-steps.ts';
+import { eraseAt } from '../harness/community-steps.ts';
 import { outsideWriter } from '../harness/dossier-writers.ts';
 import { inviteLetter, rehearsal, signLetter } from '../harness/letter-steps.ts';
 import { tablesWith } from '../harness/tables-with.ts';
@@ -36,7 +37,7 @@ async function erase(world: World, address: string): Promise<void> {
   const administrator = await world.enter('mandate/administrator');
   const found = await administrator.get(`/donnees-personnelles?q=${address}`);
   const path = found.root.querySelector('tbody a')?.getAttribute('href');
-  const done = await administrator.post(`${path}/effacement`, { confirm: 'yes' });
+  const done = await eraseAt(administrator, path);
   assert.match(done.text, /L’effacement est effectué/);
 }
 
@@ -111,7 +112,7 @@ story('no table keeps the name or the address of anybody in the example who can 
   );
   assert.ok(people.length > 10);
   for (const { id } of people) {
-    const done = await administrator.post(`/donnees-personnelles/${id}/effacement`, { confirm: 'yes' });
+    const done = await eraseAt(administrator, `/donnees-personnelles/${id}`);
     assert.match(done.text, /L’effacement est effectué/);
   }
   const unnamed = await rowsOf(world, 'select id from people.person where name is null');

@@ -12,7 +12,6 @@ const files = new File([png], 'salle.png');
 
 const forms: Record<string, (title: string) => Record<string, string>> = {
   '/actualites/nouvelle': (titleFr) => ({ titleFr, bodyFr: 'Texte' }),
-  '/territoire/pages?act=save&image=oui': (titleFr) => ({ titleFr, bodyFr: 'Texte' }),
   '/territoire/evenements/nouveau': (title) => ({ title, day: '2027-06-01', own: 'La Criée' }),
 };
 
@@ -38,13 +37,6 @@ for (const [path, answers] of Object.entries(forms))
     const image = root.querySelector('img[alt="La salle"]')?.getAttribute('src') ?? assert.fail('no image');
     assert.equal((await world.visitor().raw(image)).status, 200);
   });
-
-onPeople('a page that is posted to the list’s address stays a draft', async (world) => {
-  const lead = await world.enter('mandate/territory-lead');
-  const fields = { act: 'save', titleFr: 'Offre', bodyFr: 'Texte', placement: 'menu' };
-  assert.equal((await lead.post('/territoire/pages', fields)).withStatus(200).path, '/pages/offre');
-  assert.equal((await world.visitor().get('/pages/offre')).status, 404);
-});
 
 onPeople('dues have their own setting, which leaves the others as they are', async (world) => {
   const lead = await world.enter('mandate/territory-lead');

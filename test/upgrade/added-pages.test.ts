@@ -4,6 +4,7 @@ import sharp from 'sharp';
 import { sha256 } from '#kit/base/ids.ts';
 import { editorWords as w } from '#site/core/editor.messages.ts';
 import { filesFolder } from '../harness/files-folder.ts';
+import { publishPage } from '../harness/page-steps.ts';
 import { storedRow } from '../harness/stored.ts';
 import { signIn } from '../harness/territories.ts';
 import { fixture, readSnapshot } from './snapshot.ts';
@@ -12,7 +13,7 @@ import { upgraded } from './upgraded.ts';
 const imageId = '01a207a2-3280-7927-81af-000000000001';
 const plain = (background: string) => sharp({ create: { width: 40, height: 30, channels: 3, background } });
 
-test('a page that 0.9 stored reads as sections, and its forms still write to it', async (t) => {
+test('a page that 0.9 stored reads as sections, which the editor corrects', async (t) => {
   const snapshot = readSnapshot(fixture('c2007be21-people-2.json.br'));
   const rowsOf = (name: string) =>
     snapshot.tables.find((one) => one.name === name)?.rows ?? assert.fail(name);
@@ -30,13 +31,13 @@ test('a page that 0.9 stored reads as sections, and its forms still write to it'
     'Ana',
     snapshot.takenAt,
   ]);
+  // A stored page's text may be longer than that of a new section.
+  const long = 'Un article des statuts. '.repeat(1000).trim();
   const world = await upgraded(snapshot, filesFolder());
   t.after(() => world.source.close());
   await world.ctx.files.put(sha256(webp), webp, 'image/webp');
   const [team, visitor] = [await signIn(world, 'territory-editor@exemple.invalid'), world.visitor()];
   const [path, editor] = ['/pages/association', `/territoire/pages/${id}`];
-  const released = async (fields: Record<string, string>) =>
-    (await team.post('/territoire/pages', { id, once: crypto.randomUUID(), ...fields })).withStatus(200);
   const reading = async () => {
     const { root } = await visitor.get(path);
     const parts = root.querySelectorAll('main h1, main .prose, main img, main a[download]');
@@ -45,7 +46,7 @@ test('a page that 0.9 stored reads as sections, and its forms still write to it'
   const statusOf = async (address: string) => (await visitor.raw(address)).status;
 
   assert.equal(await statusOf(path), 404);
-  await released({ act: 'publish' });
+  await publishPage(team, editor);
   assert.deepEqual(await reading(), ['Association', 'Texte', 'La salle', 'Statuts']);
   const { root } = await visitor.get(path);
   const picture = `${path}/images/${imageId}`;
@@ -55,35 +56,14 @@ test('a page that 0.9 stored reads as sections, and its forms still write to it'
 
   const edit = async (part: string, answers: Record<string, string>) =>
     team.send((await team.get(`${editor}/${part}`)).form(w.save), answers);
-  const publish = async () => team.send((await team.get(editor)).form(w.publish));
   await edit('ajouter/text', { textFr: 'Suite' });
-  await edit('sections/texte', { textFr: 'Texte relu' });
-  await publish();
-  assert.deepEqual(await reading(), ['Association', 'Texte relu', 'La salle', 'Statuts', 'Suite']);
-  assert.equal((await storedRow(world, 'site.post_version', { number: 2 }))['body_fr'], 'Texte relu');
+  await edit('sections/texte', { textFr: long });
+  await publishPage(team, editor);
+  assert.deepEqual(await reading(), ['Association', long, 'La salle', 'Statuts', 'Suite']);
+  assert.equal((await storedRow(world, 'site.post_version', { number: 3 }))['body_fr'], long);
 
-  // A program's posts show at once, and a draft that was started before them does not undo them.
-  await edit('ajouter/text', { textFr: 'Brouillon' });
-  await released({
-    act: 'save',
-    titleFr: 'Nous',
-    bodyFr: 'Autre',
-    address: 'association',
-    placement: 'menu',
-  });
-  const body = new FormData();
-  body.set('altFr', 'Le port');
-  body.set('files', new File([new Uint8Array(await plain('navy').png().toBuffer())], 'port.png'));
-  await team.navigate(`${path}/images`, body);
-  await released({ act: 'remove-image', image: imageId });
-  assert.deepEqual(await reading(), ['Nous', 'Autre', 'Le port', 'Statuts', 'Suite']);
-  assert.deepEqual([await statusOf(picture), await statusOf(`/images/${sha256(webp)}`)], [404, 404]);
-  await publish();
-  assert.deepEqual(await reading(), ['Nous', 'Autre', 'Le port', 'Statuts', 'Suite', 'Brouillon']);
-
-  const port = (await visitor.get(path)).root.querySelector('main img')?.getAttribute('src') ?? '';
   await team.send((await team.get(`${editor}/sections/images/retrait`)).form(w.removeSection));
-  assert.equal(await statusOf(port), 200);
-  await publish();
-  assert.deepEqual([await statusOf(port), (await reading()).includes('Le port')], [404, false]);
+  assert.equal(await statusOf(picture), 200);
+  await publishPage(team, editor);
+  assert.deepEqual([await statusOf(picture), (await reading()).includes('La salle')], [404, false]);
 });

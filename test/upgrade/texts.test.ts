@@ -9,6 +9,7 @@ import { canonicalJson } from '#kit/formats/canonical-json.ts';
 import { withoutLiteralMarks } from '#kit/formats/plain-text.ts';
 import { convene } from '../harness/convocation-steps.ts';
 import { filesFolder } from '../harness/files-folder.ts';
+import { publishPage } from '../harness/page-steps.ts';
 import { canReadPdf, pdfText } from '../harness/pdf-text.ts';
 import { signIn } from '../harness/territories.ts';
 import type { Visitor } from '../harness/visitor.ts';
@@ -107,7 +108,7 @@ async function assertSavedAgain(lead: Visitor, clerk: Visitor, texts: readonly T
     if (kind === 'section') {
       const id = (await proseOf(lead, text)).parentNode?.getAttribute('aria-labelledby');
       await resubmit(lead, `/territoire/pages/territoire/sections/${id}`, 'textFr');
-      await lead.post('/territoire/pages/territoire/brouillon', {});
+      await publishPage(lead, '/territoire/pages/territoire');
     }
     if (kind === 'post' || kind === 'section') await assertShown(lead, text);
     if (kind !== 'draft note') continue;

@@ -222,8 +222,6 @@ export interface SignedDocument {
   readonly email: string | null;
   /** False if it may be somebody else's: it then stays, unless the administrator ticks it. */
   readonly isTheirs: boolean;
-  /** It is doubtful, but a post written for release 0.8, which had no list to tick, still erases it. */
-  readonly goesWithoutList?: boolean;
 }
 
 interface SignedDocuments<Ctx> {

@@ -140,28 +140,31 @@ onPeople(
   },
 );
 
-onPeople('a post of release 0.8 still erases what somebody signed by their own link', async (world) => {
-  const { lead, letters, ask, latestLink } = await start(world);
-  const typed = await ask('Ubrac', { email: 'contact@ubrac.invalid' });
-  const visitor = world.visitor();
-  await signPledge(visitor, await visitor.get(typed.link), { name: 'Maud Perrin', capacity: 'Direction' });
-  await storedRow(world, 'label.letter_signatory', { name: 'Maud Perrin' });
-  await eraseAddress(world, 'contact@ubrac.invalid');
-  assert.deepEqual(await tablesWith(world, 'Maud Perrin'), []);
+onPeople(
+  'an erasure takes a letter signed by the person’s own link, and keeps a doubtful PDF',
+  async (world) => {
+    const { lead, letters, ask, latestLink } = await start(world);
+    const typed = await ask('Ubrac', { email: 'contact@ubrac.invalid' });
+    const visitor = world.visitor();
+    await signPledge(visitor, await visitor.get(typed.link), { name: 'Maud Perrin', capacity: 'Direction' });
+    await storedRow(world, 'label.letter_signatory', { name: 'Maud Perrin' });
+    await eraseAddress(world, 'contact@ubrac.invalid');
+    assert.deepEqual(await tablesWith(world, 'Maud Perrin'), []);
 
-  for (const structure of ['page', 'post']) {
-    waitAMinute(world);
-    const email = `direction@${structure}.invalid`;
-    await lead.send((await lead.get(letters)).form(letterWords.invite), { structure, email });
-    await sendLetterPdf(world.visitor(), `${(await latestLink()).link}/pdf`, structure, { name: gaston });
-  }
-  const administrator = await world.enter('mandate/administrator');
-  const page = await openErasure(administrator, 'direction@page.invalid');
-  await administrator.send(page.form(privacyWords.erase), { confirm: true });
-  await eraseAddress(world, 'direction@post.invalid');
-  assert.deepEqual(await letterWithPdf(world, 'page'), [gaston, true]);
-  assert.deepEqual(await letterWithPdf(world, 'post'), [null, false]);
-});
+    for (const structure of ['page', 'post']) {
+      waitAMinute(world);
+      const email = `direction@${structure}.invalid`;
+      await lead.send((await lead.get(letters)).form(letterWords.invite), { structure, email });
+      await sendLetterPdf(world.visitor(), `${(await latestLink()).link}/pdf`, structure, { name: gaston });
+    }
+    const administrator = await world.enter('mandate/administrator');
+    const page = await openErasure(administrator, 'direction@page.invalid');
+    await administrator.send(page.form(privacyWords.erase), { confirm: true });
+    const { path } = await openErasure(administrator, 'direction@post.invalid');
+    (await administrator.post(path, { confirm: 'yes' })).shows(privacyWords.done);
+    for (const mark of ['page', 'post']) assert.deepEqual(await letterWithPdf(world, mark), [gaston, true]);
+  },
+);
 
 onPeople('an address listed under a role is that of the signatory whom it spells', async (world) => {
   const { lead, ask } = await start(world);

@@ -11,7 +11,7 @@ export function spellsSignatory(email: string, signatoryName: string, listed: re
   return spellsName(email, signatoryName) && !listed.some((name) => spellsName(email, name));
 }
 
-export async function hasContactAt(ctx: Reader, addresses: readonly string[]): Promise<boolean> {
+async function hasContactAt(ctx: Reader, addresses: readonly string[]): Promise<boolean> {
   const { rows } = await sql`select from ${listedPeople(ctx)}
     where kind = 'contact' and email = any(${addresses}::text[]) limit 1`.execute(ctx.db);
   return rows.length > 0;

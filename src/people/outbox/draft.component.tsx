@@ -50,14 +50,12 @@ export interface DraftOptions {
   readonly gaps: readonly Gap[];
   readonly closedNames: readonly string[];
   readonly groups: readonly OfferedGroup[];
-  /** False for a post of an earlier release, which could send another tool's merge tag. */
-  readonly checksTags: boolean;
   /** How many read the author's language, and how many the other. */
   readonly readers: readonly [number, number];
 }
 
-function placeholderFault(text: string, { fields, checksTags }: DraftOptions): RuleFault | false {
-  const foreign = checksTags ? foreignTags(text) : [];
+function placeholderFault(text: string, { fields }: DraftOptions): RuleFault | false {
+  const foreign = foreignTags(text);
   if (foreign.length > 0) return { code: 'FOREIGN_TAG', text: foreign.join(', ') };
   const unknown = unknownFields(text, fields);
   if (unknown.length > 0) return { code: 'UNKNOWN_FIELD', text: unknown.join(', ') };
@@ -129,7 +127,6 @@ export function draftFields(options: DraftOptions, lang: Lang): FormField<DraftV
       ...ask.section(t.section, { templateTitle }, { kind: 'group', folded: true }),
       ...timeFields(lang),
       act: ask.hidden(),
-      format: ask.hidden(),
       seen: ask.hidden(),
       templateSeen: ask.hidden(),
     })

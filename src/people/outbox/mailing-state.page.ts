@@ -136,7 +136,7 @@ async function reachable(
   list: MailedList,
   { recipients }: Audience,
   event: InvitedEvent | null,
-  reminderChoice: boolean | null,
+  reminderChoice: boolean,
 ): Promise<readonly Recipient[]> {
   if (!isBulkList(list)) return recipients;
   if (!event)
@@ -162,30 +162,21 @@ async function readSelected(
   saved: MailingContent | null,
 ): Promise<Selected> {
   const selection = await withSelection(visit);
-  const select = async (reminderChoice: boolean | null): Promise<Selected> => {
+  const select = async (reminderChoice: boolean): Promise<Selected> => {
     const url = new URL(selection.url);
-    if (reminderChoice === null) url.searchParams.delete(reminderParameter);
-    else url.searchParams.set(reminderParameter, reminderChoice ? 'oui' : 'non');
+    url.searchParams.set(reminderParameter, reminderChoice ? 'oui' : 'non');
     const audience = await list.audience({ ...selection, url });
     const recipients = await reachable(visit, list, audience, event, reminderChoice);
     return { ...(await chooseRecipients(visit, recipients, sources, saved)), audience, reminderChoice };
   };
+  if (await postedForm(visit)) return select((await hiddenField(visit, 'reminder')) !== '');
   const query = selection.url.searchParams;
   const proposed = sources.filtersOnUnpaid(query) && query.get(templateParameter) !== newsTemplate;
-  if (!(await postedForm(visit))) {
-    const shown = await select(saved?.reminder ?? proposed);
-    // If all have unsubscribed, the form still opens, so that a reminder can be chosen.
-    const canRemind =
-      !event && shown.audience.recipients.some((one) => one.owesDues && one.addresses.length > 0);
-    return canRemind && shown.obstacle === 'NO_ADDRESS' ? { ...shown, obstacle: null } : shown;
-  }
-  const isTicked = (await hiddenField(visit, 'reminder')) !== '';
-  if (isTicked || (await hiddenField(visit, 'reminderAsked')) !== '') return select(isTicked);
-  const inferred = await select(null);
-  const seen = await hiddenField(visit, 'seen');
-  // A program of an earlier release sends the version of the page, which proposed another choice.
-  const isCurrent = seen === inferred.mailing.version || seen === (await select(proposed)).mailing.version;
-  return isCurrent ? { ...inferred, mailing: { ...inferred.mailing, version: seen } } : inferred;
+  const shown = await select(saved?.reminder ?? proposed);
+  // If all have unsubscribed, the form still opens, so that a reminder can be chosen.
+  const canRemind =
+    !event && shown.audience.recipients.some((one) => one.owesDues && one.addresses.length > 0);
+  return canRemind && shown.obstacle === 'NO_ADDRESS' ? { ...shown, obstacle: null } : shown;
 }
 
 async function readNews(
@@ -198,7 +189,7 @@ async function readNews(
   return texts && { lang, main: texts[lang], other: otherReaders > 0 ? texts[otherLang(lang)] : null };
 }
 
-/** With marks on the addresses that become cards. The plain text of an earlier release's post has none. */
+/** With marks on the addresses that become cards. */
 async function readText(
   visit: Visit,
   source: NewsSource | null,
@@ -207,7 +198,7 @@ async function readText(
 ): Promise<{ text: Draft; cards: MailCard[]; links: DoubtfulLink[] }> {
   const { lang, site } = visit;
   const text = withReadyTranslation(linkingTo(site.publicUrl, draftOf(values, lang)), event, lang);
-  if (!source || values.format !== 'markdown') return { text, cards: [], links: [] };
+  if (!source) return { text, cards: [], links: [] };
   const { main, other } = text;
   const bodies = other ? [main.body, other.body] : [main.body];
   const cards = await source.cards(visit, bodies.flatMap(loneAddresses));
@@ -279,7 +270,6 @@ export async function readMailing(
     gaps: [],
     closedNames,
     groups,
-    checksTags: (await hiddenField(visit, 'linksSeen')) !== '',
     readers,
   };
   const state = {

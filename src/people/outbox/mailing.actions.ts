@@ -44,9 +44,9 @@ export interface MailingRequest {
   readonly bulk: Omit<BulkOrigin, 'at'> | null;
   /** The event that it invites to. */
   readonly event: InvitedEvent | null;
-  /** Whether the sender chose a dues reminder. Null if the post lacks the question. */
-  readonly reminderChoice: boolean | null;
-  /** The same subject was sent lately, and the sender's page did not say so. False if the post lacks that check. */
+  /** Whether the sender chose a dues reminder. */
+  readonly reminderChoice: boolean;
+  /** The same subject was sent lately, and the sender's page did not say so. */
   readonly repeatsUnseen?: boolean;
   /** Those who got the same subject lately were left out of `merged`. */
   readonly skipsRepeats?: boolean;
@@ -200,8 +200,7 @@ async function queueMessages(
   });
   await recordMailing(tx, ctx, {
     address: back,
-    isInvitation: event !== null,
-    isReminder: reminderChoice === null ? undefined : reminds,
+    isReminder: reminds,
     messages: aboutActors,
   });
   await event?.record(

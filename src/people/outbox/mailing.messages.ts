@@ -130,6 +130,10 @@ export const mailingRefusals = {
     en: 'This site does not send email. Write from your own mailbox, or ask your host to add a mail server.',
   },
   NONE_SELECTED: listWords.noneSelected,
+  NO_GROUP: {
+    fr: 'Cochez au moins un groupe de destinataires.',
+    en: 'Tick at least one group of recipients.',
+  },
   NO_ADDRESS: {
     fr: 'Aucun destinataire sélectionné n’a d’adresse utilisable.',
     en: 'None of the selected recipients has a usable address.',

@@ -53,7 +53,7 @@ import {
 } from './templates.page.tsx';
 import { templateVersion } from './templates.rules.ts';
 
-/** What the page showed, as its hidden fields hold it. Each is empty in a post of an earlier release. */
+/** What the page showed, as its hidden fields hold it. */
 interface Seen {
   readonly recentSeen: string;
   readonly linksSeen: string;
@@ -68,15 +68,13 @@ interface PageState extends MailingState, Seen {
   readonly sendingSeconds: number;
 }
 
-/** The month's news leaves out those who got it, unless the sender ticks a box. A post without `recentSeen` writes to all. */
+/** The month's news leaves out those who got it, unless the sender ticks a box. */
 async function withoutRepeats(visit: Visit, state: PageState): Promise<PageState> {
   const { recent, mailing, values } = state;
   if (!recent || !startsFromNews(state)) return state;
   const offered = { ...state, options: { ...state.options, offersRepeat: true } };
   const repeats =
-    visit.request.method === 'POST'
-      ? state.recentSeen === '' || (await hiddenField(visit, 'repeats')) !== ''
-      : values.repeats;
+    visit.request.method === 'POST' ? (await hiddenField(visit, 'repeats')) !== '' : values.repeats;
   if (repeats) return offered;
   const got = new Set(recent.addresses);
   const rows = [...mailing.reached, ...mailing.missed];
@@ -163,7 +161,7 @@ function requestOf(
     linksSeen,
   };
   const isForLater = values.act === 'draft' || values.when === 'later';
-  const open = draft && { id: draft.id, version: state.version === '' ? null : Number(state.version) };
+  const open = draft && { id: draft.id, version: Number(state.version) };
   return {
     audience,
     recordMailing: sources.recordMailing,
@@ -184,7 +182,7 @@ function requestOf(
     bulk: isBulkList(list) ? { publicUrl: site.publicUrl, lang } : null,
     event: state.invitation?.event ?? null,
     reminderChoice: state.reminderChoice,
-    repeatsUnseen: recentSeen !== '' && state.recent !== null && recentSeen !== state.recent.key,
+    repeatsUnseen: startsFromNews(state) && state.recent !== null && recentSeen !== state.recent.key,
     skipsRepeats: state.skipsRepeats === true,
     unseenLinks: unseenLinks(state.links, linksSeen),
   };
@@ -218,9 +216,7 @@ async function submit(
   }
   const done = await sendMailing(ctx, request, sent);
   if (!done.ok) return done;
-  // A post of release 0.9 lacks `groupsAsked`, and goes back to its list.
-  const isFromPage = (await hiddenField(visit, 'groupsAsked')) !== '';
-  const next = request.event?.guestsPath ?? (isFromPage ? mailingPath(done.value) : state.audience.back);
+  const next = request.event?.guestsPath ?? mailingPath(done.value);
   return ok(`${next}${next.includes('?') ? '&' : '?'}envoyes=${done.value.count}`);
 }
 
@@ -276,7 +272,7 @@ function Notices({ visit, state }: { visit: Visit; state: PageState }): VNode {
         <DraftNotice
           lang={lang}
           draft={draft}
-          isOutdated={version !== '' && version !== String(draft.version)}
+          isOutdated={visit.request.method === 'POST' && version !== String(draft.version)}
         />
       )}
       <div id="mail-warnings" class="stack" data-mail-part="" aria-live="polite">
@@ -339,10 +335,7 @@ function mailingPage(
     closed,
     hidden: {
       list: query,
-      format: 'markdown',
       seen: mailing.version,
-      reminderAsked: 'yes',
-      groupsAsked: state.groups.map((one) => one.group).join(' ') || 'none',
       linksSeen: linksSeenOf(state.links),
       ...(draft && { version: String(draft.version) }),
       ...(startsFromNews(state) && { recentSeen: state.recent?.key ?? 'none' }),

@@ -80,7 +80,13 @@ export function formAddress(path: string, query: string, name: string, value: st
   return `${path}?${parameters}`;
 }
 
-export type MailingObstacle = 'NO_EVENT' | 'NO_MAIL_SERVER' | 'NONE_SELECTED' | 'NO_ADDRESS' | 'TOO_MANY';
+export type MailingObstacle =
+  | 'NO_EVENT'
+  | 'NO_MAIL_SERVER'
+  | 'NONE_SELECTED'
+  | 'NO_GROUP'
+  | 'NO_ADDRESS'
+  | 'TOO_MANY';
 
 export function mailingObstacle(
   { reached, missed, addresses }: Mailing,
@@ -96,20 +102,13 @@ export function mailingObstacle(
 export interface SentMailing {
   /** The list's path, with its filters. */
   readonly address: string;
-  /** It is then no reminder, whatever the list. */
-  readonly isInvitation?: boolean;
-  /** What the sender chose. Without it, the address decides. */
-  readonly isReminder?: boolean | undefined;
+  readonly isReminder?: boolean;
   readonly messages: readonly { readonly actorId: string; readonly messageId: string }[];
 }
 
-/**
- * Dues are owed under a membership, so a reminder also reaches those who refuse the team's other mail.
- * `choice` is null for a post that lacks the question: it is then a reminder if every recipient owes dues.
- */
-export function isReminder(recipients: readonly Recipient[], choice: boolean | null): boolean {
-  if (choice === null) return recipients.every((one) => one.owesDues);
-  return choice && recipients.some((one) => one.owesDues);
+/** Dues are owed under a membership, so a reminder also reaches those who refuse the team's other mail. */
+export function isReminder(recipients: readonly Recipient[], isChosen: boolean): boolean {
+  return isChosen && recipients.some((one) => one.owesDues);
 }
 
 export function withoutSettled(recipients: readonly Recipient[], excluded: string): Recipient[] {

@@ -5,7 +5,7 @@ import { greetings, type MailText, withGreeting } from '#kit/base/mail-text.ts';
 import { fieldKey, fillPlaceholders, placeholdersIn } from '#kit/base/merge-fields.ts';
 import { tidyValue } from '#kit/base/text.ts';
 import { formatOf, literalValue, type MailFormat, withFullLinks } from '#kit/formats/mail-markdown.ts';
-import { asMarkdown, withoutLiteralMarks } from '#kit/formats/plain-text.ts';
+import { withoutLiteralMarks } from '#kit/formats/plain-text.ts';
 import type { MergeField, Recipient } from '#kit/lists/list.ts';
 import { greetedWithoutName, shownFirstName, withoutName } from '../core/first-name.rules.ts';
 import type { Addressee } from './mailing.rules.ts';
@@ -28,21 +28,16 @@ export interface TypedMessage {
   readonly otherSubject: string | null;
   readonly otherText: string | null;
   readonly missing: string;
-  /** `markdown`. A form of an earlier release lacks it, and its text is plain. */
-  readonly format?: string;
 }
 
 /** With a second version, the first is in the author's language. */
 export function draftOf(typed: TypedMessage, lang: Lang): Draft {
   const { subject, text, textLang, otherSubject, otherText } = typed;
-  const syntax = typed.format === 'markdown' ? undefined : 'plain';
   const other =
-    otherSubject !== null && otherText !== null
-      ? { subject: otherSubject, body: asMarkdown(otherText, syntax) }
-      : null;
+    otherSubject !== null && otherText !== null ? { subject: otherSubject, body: otherText } : null;
   return {
     lang: !other && textLang === otherLang(lang) ? otherLang(lang) : lang,
-    main: { subject, body: asMarkdown(text, syntax) },
+    main: { subject, body: text },
     other,
     missing: (['skip', 'blank'] as const).find((one) => one === typed.missing) ?? null,
   };

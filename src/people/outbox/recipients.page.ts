@@ -67,14 +67,12 @@ function offeredGroups(reachable: readonly Recipient[], saved: MailingContent | 
 }
 
 /**
- * `groupsAsked` names the page's boxes, and a post that lacks it writes to all. A group without a box may have people when the mailing
- * leaves. They get it if the sender unticked no other group than prospects, who always need a tick.
+ * A group without a box may have people when a scheduled mailing leaves. They get it if the sender unticked no other group than
+ * prospects, who always need a tick.
  */
-function untickedGroups(sent: Form): AudienceGroup[] {
-  if (sent.text('groupsAsked') === '') return [];
-  const asked = sent.text('groupsAsked').split(' ');
+function untickedGroups(sent: Form, offered: readonly OfferedGroup[]): AudienceGroup[] {
   const unticked = audienceGroups.filter((group) => sent.text(`to-${group}`) === '');
-  const isNarrowed = unticked.some((group) => group !== 'prospects' && asked.includes(group));
+  const isNarrowed = offered.some(({ group }) => group !== 'prospects' && unticked.includes(group));
   return unticked.filter((group) => isNarrowed || group === 'prospects');
 }
 
@@ -96,8 +94,9 @@ export async function chooseRecipients(
   );
   const sent = await postedForm(visit);
   const skips = sent ? await skipsClosed(visit, sent) : saved?.closed !== 'include';
+  const groups = offeredGroups(reachable, saved);
   const skippedGroups: readonly AudienceGroup[] = sent
-    ? untickedGroups(sent)
+    ? untickedGroups(sent, groups)
     : (saved?.skippedGroups ?? ['prospects']);
   const chosen = recipients.map((one) => {
     if (skips && closed.has(one.actorId ?? '')) return { ...one, excluded: closedWords.excluded[lang] };
@@ -109,11 +108,12 @@ export async function chooseRecipients(
   // If all are left out, the form still opens, so that they can be included.
   const judged = !sent && mailing.addresses.length === 0 ? whole : mailing;
   const obstacle = mailingObstacle(judged, visit.site.mail !== 'none');
+  const hasNoGroup = groups.length > 0 && groups.every(({ group }) => skippedGroups.includes(group));
   return {
     mailing,
-    obstacle,
+    obstacle: obstacle === 'NO_ADDRESS' && hasNoGroup ? 'NO_GROUP' : obstacle,
     closedNames: [...closed.values()],
-    groups: offeredGroups(reachable, saved),
+    groups,
     // Only some lists have groups.
     skippedGroups: recipients.every((one) => one.groups) ? skippedGroups : [],
   };

@@ -258,13 +258,9 @@ export const eraseForm: ActScreens = actScreens({
   act: async ({ ctx, viewer }, { subject, documents }, { form, once }) => {
     if (form.text('confirm') === '') return refuse({ field: 'confirm', code: 'NOT_CONFIRMED' } as const);
     // A form sent twice finds no document left, and its key then says that it is done.
-    if (documents.some((one) => one.isTheirs) && !['', listHash(documents)].includes(form.text('seen')))
+    if (documents.some((one) => one.isTheirs) && form.text('seen') !== listHash(documents))
       return refuse('DOCUMENTS_CHANGED' as const);
-    const ticked = documents
-      .filter(
-        (one) => form.text(`document-${one.id}`) !== '' || (one.goesWithoutList && form.text('seen') === ''),
-      )
-      .map((one) => one.id);
+    const ticked = documents.filter((one) => form.text(`document-${one.id}`) !== '').map((one) => one.id);
     return erasePerson(ctx, viewer, { id: subject.id, once, ticked });
   },
   next: () => `${base}?efface`,
@@ -300,7 +296,7 @@ export const retentionForm: ActScreens = actScreens({
     const periods = read.result({
       mailDays: days('mailDays'),
       withdrawnFileDays: days('fileDays'),
-      ...('callDays' in form.values && { callDays: days('callDays') }),
+      callDays: days('callDays'),
     });
     if (!periods.ok) return periods;
     return setRetention(ctx, periods.value, once);

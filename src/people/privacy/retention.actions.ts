@@ -10,10 +10,9 @@ import { privacyPermissions } from './permissions.ts';
 import { findRetention } from './retention.queries.ts';
 import { expiredBefore, type RetentionPeriods } from './retention.rules.ts';
 
-/** Without `callDays`, that period stays as it is. */
 export function setRetention(
   ctx: Ctx,
-  { mailDays, withdrawnFileDays, callDays }: Omit<RetentionPeriods, 'callDays'> & Partial<RetentionPeriods>,
+  { mailDays, withdrawnFileDays, callDays }: RetentionPeriods,
   once: string,
 ): Promise<Result<null, Repeated>> {
   return runAction(ctx, {
@@ -22,15 +21,14 @@ export function setRetention(
     events: {
       event: 'retention.changed',
       subject: 'people/retention',
-      data: { mailDays, withdrawnFileDays, ...(callDays !== undefined && { callDays }) },
+      data: { mailDays, withdrawnFileDays, callDays },
     },
     work: async (tx) => {
       await sql`
         insert into people.retention (mail_days, withdrawn_file_days) values (${mailDays}, ${withdrawnFileDays})
         on conflict (only_row) do update
         set mail_days = excluded.mail_days, withdrawn_file_days = excluded.withdrawn_file_days`.execute(tx);
-      if (callDays !== undefined)
-        await sql`update people.retention set call_days = ${callDays}, asks_call_days = false`.execute(tx);
+      await sql`update people.retention set call_days = ${callDays}, asks_call_days = false`.execute(tx);
       return ok(null);
     },
   });

@@ -25,8 +25,8 @@ export async function landingPath(visit: Visit, sessionToken: string, asked: str
 }
 
 /**
- * Leads to the sign-in page when a 30-day session is older than an ordinary one can be. With `isStrict`, a page also does so after
- * half an hour, in any session; a post does not, since programs rely on it.
+ * Leads to the sign-in page when a 30-day session is older than an ordinary one can be. With `isStrict`, it also does so after
+ * half an hour, in any session. A post has as long again, for the time it takes to fill in the form.
  */
 export async function stopUnlessRecentSignIn(
   visit: Visit,
@@ -35,7 +35,9 @@ export async function stopUnlessRecentSignIn(
   const { ctx, viewer, request } = visit;
   const session = await findSession(ctx, viewer.personId, visit.cookie(sessionCookieName) ?? '');
   if (!session) return;
-  const isStale = ctx.now().getTime() - session.openedAt.getTime() > freshMinutes * 60_000;
+  const isStale =
+    ctx.now().getTime() - session.openedAt.getTime() >
+    freshMinutes * 60_000 * (request.method === 'POST' ? 2 : 1);
   const isExtended = session.extended && sessionEnd(session.openedAt) <= ctx.now();
-  if (isExtended || (isStrict && isStale && request.method === 'GET')) throw new Stop('SIGN_IN_FIRST');
+  if (isExtended || (isStrict && isStale)) throw new Stop('SIGN_IN_FIRST');
 }

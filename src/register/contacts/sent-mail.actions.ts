@@ -7,13 +7,13 @@ import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
 import type { SentMailing } from '#people/public.ts';
 import { owned } from '../core/territory.queries.ts';
-import { isDuesReminder, namedDuesYear, viewWithFilters } from './sent-mail.rules.ts';
+import { namedDuesYear, viewWithFilters } from './sent-mail.rules.ts';
 
 /** Records which organisation each message was about, in the transaction that queues it. */
 export async function recordSentMail(
   tx: Tx,
   ctx: Ctx,
-  { address, isInvitation, isReminder: isChosen, messages }: SentMailing,
+  { address, isReminder = false, messages }: SentMailing,
 ): Promise<void> {
   if (messages.length === 0) return;
   const at = ctx.now();
@@ -22,7 +22,6 @@ export async function recordSentMail(
   const views = await sql<{ id: string; query: string }>`select id, query from register.saved_view
     where picture = 'table' and coalesce(list_path, '/territoire/acteurs') = ${path} and ${owned(ctx)}
       and id not in (select view_id from register.saved_view_withdrawal) order by saved_at desc`.execute(tx);
-  const isReminder = isChosen ?? (!isInvitation && isDuesReminder({ path, query }));
   // A list that names no year shows the latest one that has begun and has members.
   const duesYear = sql`coalesce(${namedDuesYear({ path, query })}::int, (select max(year) from register.membership
     where ${owned(ctx)} and deleted_at is null and year <= ${Number(civilDay(at).slice(0, 4))}))`;

@@ -40,8 +40,16 @@ onPeople('a mailing is a dues reminder only when its sender says so', async (wor
   assert.deepEqual(await storedRows(world, 'register.sent_mail', { is_reminder: true }), []);
 
   const { list = '', seen = '', once = '' } = greetings.fields;
-  await team.post(greetings.action, { list, seen, once, subject: 'Ancien', text, paymentLink: 'yes' });
-  assert.deepEqual(await sent('Ancien'), reminded);
+  await team.post(greetings.action, {
+    list,
+    seen,
+    once,
+    when: 'now',
+    subject: 'Muet',
+    text,
+    paymentLink: 'yes',
+  });
+  assert.deepEqual(await sent('Muet'), ['aito bulk']);
   await team.send(await formAt('/territoire/acteurs', '&membership=unpaid'), { subject: 'Impayés', text });
   assert.deepEqual(await sent('Impayés'), reminded);
 
@@ -50,5 +58,5 @@ onPeople('a mailing is a dues reminder only when its sender says so', async (wor
   assert.deepEqual(ticked.refusals(mailingRefusals), { _form: 'RECIPIENTS_CHANGED' });
   await team.send(ticked.form(mailingWords.send));
   assert.deepEqual(await sent('Coché'), reminded);
-  assert.equal((await storedRows(world, 'register.sent_mail', { is_reminder: true })).length, 6);
+  assert.equal((await storedRows(world, 'register.sent_mail', { is_reminder: true })).length, 4);
 });

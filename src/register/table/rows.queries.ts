@@ -241,8 +241,7 @@ export async function actorRecipients(
       .sort((a, b) => Number(a.year === duesYear) - Number(b.year === duesYear))
       .map((one) => [one.actorId, one]),
   );
-  const choice = address.query.get(reminderParameter);
-  const isReminder = choice === null ? actors.every((one) => owed.has(one.id)) : choice === 'oui';
+  const isReminder = address.query.get(reminderParameter) === 'oui';
   const paymentUrl = owed.size > 0 ? (await readCompanySettings(ctx)).paymentUrl : null;
   const claimants = await listClaimants(ctx, ctx.now());
   const confirmed = Map.groupBy(

@@ -66,7 +66,7 @@ export function dateField(label: Said): FormField<PartialDate> {
     .askedAs(ask.date(label, { hint: w.dateHint }));
 }
 
-/** The version that a form was drawn from. Saving on top of an older one violates the version's unique key. */
+/** The version that a form was drawn from. Saving on top of an older one, or of none, violates the version's unique key. */
 export function versionField(current: number): FormField<number> {
-  return ask.hidden().map((text) => (/^\d+$/.test(text) ? Math.min(Number(text), current) : current), String);
+  return ask.hidden().map((text) => (/^\d+$/.test(text) ? Math.min(Number(text), current) : 0), String);
 }

@@ -61,7 +61,11 @@ onPeople('an empty page answers, and enters the menus with its first content', a
     assert.equal((await visitor.get(site + path)).status, 200);
   }
   assert.ok(!(await listed()).includes('/journal'));
-  await lead.post(`${site}/actualites/nouvelle`, { titleFr: 'Bonjour', bodyFr: 'Bienvenue.' });
+  await lead.post(`${site}/actualites/nouvelle`, {
+    titleFr: 'Bonjour',
+    bodyFr: 'Bienvenue.',
+    publish: 'yes',
+  });
   await saveForm(lead, `${site}/acteurs/nouveau`, { name: 'Thau Aqua', kind: 'startup' });
   for (const path of ['/actualites', '/acteurs']) assert.ok((await listed()).includes(site + path), path);
   const views = linksIn(await visitor.get(`${site}/acteurs`), '.view-tabs').map((one) =>

@@ -85,7 +85,7 @@ onPeople('the month’s news is drafted from what is published, and leaves as ca
   await team.send((await again()).form(mailingWords.send));
   assert.equal((await deliveredMail(world)).length, 1);
   const { action, fields } = (await again()).form(mailingWords.send);
-  const { recentSeen: _seen, ...older } = fields;
-  await team.post(action, older);
-  assert.equal((await deliveredMail(world)).length, 2);
+  const { recentSeen: _seen, ...unseen } = fields;
+  assert.deepEqual((await team.post(action, unseen)).refusals(mailingRefusals), { _form: 'SENT_LATELY' });
+  assert.deepEqual(await deliveredMail(world), []);
 });

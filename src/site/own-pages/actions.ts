@@ -14,18 +14,10 @@ import { sitePermissions } from '../core/permissions.ts';
 import { settingsTopic } from '../core/settings.rules.ts';
 import { ownedBySite } from '../core/site.queries.ts';
 import type { SiteTables } from '../core/tables.ts';
-import {
-  insertPostImage,
-  liftWithdrawal,
-  ownSlug,
-  type PostDraft,
-  storeDraftMark,
-  storeVersion,
-} from '../posts/actions.ts';
+import { ownSlug, type PostDraft, storeDraftMark, storeVersion } from '../posts/actions.ts';
 import type { Post } from '../posts/queries.ts';
 
-export interface PageDraft
-  extends Pick<PostDraft, 'titleFr' | 'titleEn' | 'bodyFr' | 'bodyEn' | 'photo' | 'once'> {
+interface PageDraft extends Pick<PostDraft, 'titleFr' | 'titleEn' | 'once'> {
   readonly address: string;
   readonly placement: Placement;
 }
@@ -61,19 +53,18 @@ async function runPageAction(ctx: Ctx, { id, event, once, work }: PageAction): O
   });
 }
 
-/** Adds a page to the site of `ctx.territory`, after its other pages. Answers its id. */
+/** Adds an empty draft of a page to the site of `ctx.territory`, after its other pages. Answers its id. */
 export async function createPage(
   ctx: Ctx,
   viewer: Viewer,
   draft: PageDraft,
-  publishes = false,
 ): Promise<Result<string, Refusal>> {
   await requireEditor(ctx, viewer, 'post.write');
   const at = ctx.now();
   const id = newId(at);
   const created = await runPageAction(ctx, {
     id,
-    event: publishes ? 'own_page.published' : 'own_page.drafted',
+    event: 'own_page.drafted',
     once: draft.once,
     work: async (tx, ofSite) => {
       await tx
@@ -91,22 +82,20 @@ export async function createPage(
           sort_order: lastPlace,
         })
         .execute();
-      await storeVersion(tx, id, 1, { ...draft, source: null }, at);
-      if (draft.photo) await insertPostImage(tx, { id: newId(at), postId: id, at }, draft.photo);
-      if (!publishes) await storeDraftMark(tx, id, at);
+      await storeVersion(tx, id, 1, { ...draft, bodyFr: '', bodyEn: '', source: null }, at);
+      await storeDraftMark(tx, id, at);
       return addAddress(tx, ofSite, id, draft.address);
     },
   });
   return created.ok ? ok(id) : created;
 }
 
-/** Sets a page's address and placement. A page that was ever public keeps its earlier addresses. `texts` follow version `number`. */
+/** Sets a page's address and placement. A page that was ever public keeps its earlier addresses. */
 export async function placePage(
   ctx: Ctx,
   viewer: Viewer,
   { id, placement: former }: Post,
   { address, placement, once }: Pick<PageDraft, 'address' | 'placement' | 'once'>,
-  corrected?: { readonly number: number; readonly texts: PageDraft },
 ): Outcome {
   await ownSlug(ctx, viewer, id);
   return runPageAction(ctx, {
@@ -119,8 +108,6 @@ export async function placePage(
         where id = ${id} and kind = 'page' returning id`.execute(tx);
       found(rows[0]);
       if (placement !== former) await forgetShownChoice(tx, ofSite, id);
-      if (corrected)
-        await storeVersion(tx, id, corrected.number + 1, { ...corrected.texts, source: null }, ctx.now());
       await sql`delete from site.page_address
         where post_id = ${id} and post_id in (select post_id from site.post_draft)`.execute(tx);
       return addAddress(tx, ofSite, id, address);
@@ -147,16 +134,6 @@ async function addAddress(tx: Tx, ofSite: RawBuilder<boolean>, id: string, addre
   await sql`insert into site.page_address (post_id, address, territory_id)
     select id, address, territory_id from site.post where id = ${id}`.execute(tx);
   return ok(null);
-}
-
-export async function publishPage(ctx: Ctx, viewer: Viewer, page: Post): Outcome {
-  await ownSlug(ctx, viewer, page.id);
-  return runPageAction(ctx, {
-    id: page.id,
-    event: 'own_page.published',
-    once: null,
-    work: async (tx) => ((await liftWithdrawal(tx, page, ctx.now())) ? ok(null) : refuse(alreadyDone)),
-  });
 }
 
 export async function unpublishPage(ctx: Ctx, viewer: Viewer, { id }: Post): Outcome {
@@ -190,34 +167,6 @@ export async function deletePage(ctx: Ctx, viewer: Viewer, { id }: Post): Outcom
       if (rows.length === 0) return refuse(alreadyDone);
       await sql`delete from site.page_address where post_id = ${id}`.execute(tx);
       await sql`delete from site.post_image where post_id = ${id}`.execute(tx);
-      return ok(null);
-    },
-  });
-}
-
-/** Swaps a page with the one before or after it, among those that have the same placement. */
-export async function movePage(
-  ctx: Ctx,
-  viewer: Viewer,
-  { id, placement }: Post,
-  way: 'up' | 'down',
-  once: string,
-): Outcome {
-  await ownSlug(ctx, viewer, id);
-  return runPageAction(ctx, {
-    id,
-    event: 'own_page.moved',
-    once,
-    work: async (tx, ofSite) => {
-      const { rows } = await sql<{ id: string }>`select id from site.post
-        where placement = ${placement} and ${ofSite} order by sort_order, id for update`.execute(tx);
-      const ids = rows.map((row) => row.id);
-      const from = ids.indexOf(id);
-      const to = from + (way === 'up' ? -1 : 1);
-      if (from === -1 || ids[to] === undefined) return refuse(alreadyDone);
-      const ordered = ids.toSpliced(from, 1).toSpliced(to, 0, id);
-      await sql`update site.post set sort_order = array_position(${ordered}::uuid[], id)
-        where id = any(${ordered}::uuid[])`.execute(tx);
       return ok(null);
     },
   });

@@ -1,23 +1,14 @@
 import assert from 'node:assert/strict';
 import { sampleFiles } from '#kit/files/sample-files.ts';
+import { addPage } from '../../../test/harness/page-steps.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { editorWords } from '../core/editor.messages.ts';
-import { pageWords } from '../pages/messages.ts';
 import { documentRefusals, documentWords as w } from './messages.ts';
-import { pageListPath } from './paths.rules.ts';
 
 onPeople('a page’s PDF is public with its page, replaced under its title, and removed', async (world) => {
   const [team, visitor] = [await world.enter('mandate/territory-editor'), world.visitor()];
-  const once = crypto.randomUUID();
-  await team.post(pageListPath, {
-    act: 'save',
-    titleFr: 'Association',
-    bodyFr: 'Texte',
-    placement: 'menu',
-    once,
-  });
+  const editor = await addPage(team, { titleFr: 'Association' }, 'Texte');
   const path = '/pages/association';
-  const editor = (await team.get(path)).link(pageWords.edit);
   const section = await team.send((await team.get(`${editor}/ajouter/documents`)).form(editorWords.save));
   const add = async (bytes: Uint8Array<ArrayBuffer> | string) =>
     team.send((await team.follow(section, w.add)).form(w.add), {

@@ -1,36 +1,24 @@
-// The forms about an added page's post. The editor links to those that unpublish and delete it; the others serve programs.
+// The forms that unpublish and delete an added page, and what its other forms share.
 import { inLang } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
-import { ok, refuse } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens, hiddenField } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
-import { newPhotoField, photoLimits } from '#kit/fields/image-fields.ts';
-import { imageRefusals } from '#kit/files/images.ts';
-import { storePhoto } from '#kit/files/stored-image.ts';
 import type { ActPage, ActScreens } from '#kit/forms/act-screens.tsx';
 import { byField } from '#kit/forms/declare-form.tsx';
-import { formWords } from '#kit/forms/messages.ts';
-import { publishButtons } from '#kit/forms/publish-buttons.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { requireEditor } from '../core/editor.actions.ts';
-import { versionField } from '../core/fields.component.ts';
-import { ownPagePath, type Placement } from '../core/menu.rules.ts';
+import type { Placement } from '../core/menu.rules.ts';
 import { placeOf } from '../core/page.rules.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
 import { canEdit } from '../core/scope.page.ts';
-import { postImageSize } from '../posts/actions.ts';
-import { PostFigure } from '../posts/content.component.tsx';
-import { removePostImage } from '../posts/images.actions.ts';
-import { imageUploadScreens, postImageResponse } from '../posts/images.page.tsx';
-import { postImageRefusals, siteWords } from '../posts/messages.ts';
-import { editedTexts, textFields } from '../posts/posts.page.tsx';
+import { postImageResponse } from '../posts/images.page.tsx';
+import { siteWords } from '../posts/messages.ts';
 import { listPosts, type Post } from '../posts/queries.ts';
-import { createPage, deletePage, movePage, placePage, publishPage, unpublishPage } from './actions.ts';
-import { addressFrom } from './address.rules.ts';
+import { deletePage, unpublishPage } from './actions.ts';
 import { ownPageRefusals, ownPageWords, placementNames } from './messages.ts';
-import { newPagePath, type PageForm, pageListPath } from './paths.rules.ts';
+import { type PageForm, pageListPath } from './paths.rules.ts';
 import { findPageAt } from './queries.ts';
 
 const refusals = { ...siteRefusals, ...ownPageRefusals };
@@ -50,10 +38,9 @@ async function loadOwnPage(visit: Visit): Promise<Post> {
 function formFrame(
   { lang }: Visit,
   act: PageForm,
-  page: Post | null,
+  page: Post,
 ): Pick<ActPage, 'kicker' | 'crumbs' | 'hidden'> {
   const list = { path: pageListPath, label: ownPageWords.title[lang] };
-  if (!page) return { crumbs: [list], hidden: { act } };
   const label = page.title[lang];
   return {
     kicker: label,
@@ -69,95 +56,6 @@ export const placementField: FormField<Placement> = ask.choice(ownPageWords.plac
   kind: 'radio',
 });
 export const invalidAddress = { field: 'address', code: 'ADDRESS_INVALID' } as const;
-
-const pageFields = {
-  ...textFields,
-  ...ask.section(ownPageWords.chooseAddress, { address: addressField }, { folded: true }),
-  placement: placementField,
-};
-
-/** An upload needs an address of its own. The list's address still takes the form without a picture. */
-function newPageScreens(takesPhoto: boolean): ActScreens {
-  return fieldScreens({
-    load: ({ ctx, viewer }) => requireEditor(ctx, viewer, 'post.write'),
-    checksVersion: true,
-    fields: { ...pageFields, photo: newPhotoField().askedIf(takesPhoto), publish: ask.hidden() },
-    page: (visit) => ({
-      ...formFrame(visit, 'save', null),
-      path: takesPhoto ? newPagePath : pageListPath,
-      title: ownPageWords.add[visit.lang],
-      button: publishButtons(visit.lang),
-      values: { placement: 'menu' as const },
-    }),
-    act: async ({ ctx, viewer }, _, { values: { photo, publish, ...typed }, once }) => {
-      const address = addressFrom(typed.address || typed.titleFr);
-      if (address === '') return refuse(invalidAddress);
-      const stored = photo ? await storePhoto(ctx.files, photo, postImageSize) : ok(null);
-      if (!stored.ok) return stored;
-      const saved = await createPage(
-        ctx,
-        viewer,
-        { ...typed, address, photo: stored.value, once },
-        publish !== '',
-      );
-      return saved.ok ? ok(address) : saved;
-    },
-    next: ownPagePath,
-    refusals: { ...refusals, ...imageRefusals, ...postImageRefusals },
-    ...(takesPhoto && { files: photoLimits, takesPlainPost: true }),
-  });
-}
-
-export const addPageScreens: ActScreens = newPageScreens(true);
-const addPlainPageScreens: ActScreens = newPageScreens(false);
-
-const editScreens: ActScreens = fieldScreens({
-  load: loadOwnPage,
-  checksVersion: true,
-  fields: (_, page) => ({ ...pageFields, version: versionField(page.number) }),
-  page: (visit, page) => {
-    const w = inLang(ownPageWords, visit.lang);
-    const frame = formFrame(visit, 'save', page);
-    return {
-      ...frame,
-      title: w.edit,
-      lead: page.withdrawn ? w.addLead : w.editPublishedLead,
-      button: (page.withdrawn ? formWords.saveDraft : siteWords.save)[visit.lang],
-      hidden: { ...frame.hidden, version: String(page.number) },
-      saved: { ...editedTexts(page), address: page.slug, placement: page.placement },
-    };
-  },
-  act: async ({ ctx, viewer }, page, { values: { version, ...typed }, once }) => {
-    const address = addressFrom(typed.address || typed.titleFr);
-    if (address === '') return refuse(invalidAddress);
-    const texts = { ...typed, address, once };
-    const saved = await placePage(ctx, viewer, page, texts, { number: version, texts });
-    return saved.ok ? ok(address) : saved;
-  },
-  next: ownPagePath,
-  refusals,
-});
-
-const saveScreens: ActScreens = {
-  upload: false,
-  show: (visit) => {
-    const query = visit.url.searchParams;
-    if (query.get('id')) return editScreens.show(visit);
-    return (query.has('image') ? addPageScreens : addPlainPageScreens).show(visit);
-  },
-  post: async (visit) => ((await hiddenField(visit, 'id')) ? editScreens : addPlainPageScreens).post(visit),
-};
-
-const publishScreens: ActScreens = fieldScreens({
-  load: loadOwnPage,
-  page: (visit, page) => ({
-    ...formFrame(visit, 'publish', page),
-    title: siteWords.publish[visit.lang],
-    lead: ownPageWords.publishLead[visit.lang],
-  }),
-  act: ({ ctx, viewer }, page) => publishPage(ctx, viewer, page),
-  refusals,
-});
 
 const unpublishScreens: ActScreens = fieldScreens({
   load: loadOwnPage,
@@ -190,58 +88,9 @@ const deleteScreens: ActScreens = fieldScreens({
   refusals,
 });
 
-/** An upload is loaded before its fields are read, so its address names the page. */
-export const addImageScreens: ActScreens = imageUploadScreens(
-  async (visit) => {
-    const address = visit.params['slug'];
-    if (address === undefined) return loadOwnPage(visit);
-    await requireEditor(visit.ctx, visit.viewer, 'post.write');
-    return found(await findPageAt(visit.ctx, address, 'any'));
-  },
-  (visit, page) => ({
-    kicker: page.title[visit.lang],
-    crumbs: formFrame(visit, 'add-image', page).crumbs,
-    path: `${page.path}/images`,
-    lead: ownPageWords.addImageLead[visit.lang],
-  }),
-);
-
-const removeImageScreens: ActScreens = fieldScreens({
-  load: async (visit) => {
-    const page = await loadOwnPage(visit);
-    const id = await hiddenField(visit, 'image', 'image');
-    return { page, image: found(page.images.find((one) => one.id === id)) };
-  },
-  page: (visit, { page, image }) => {
-    const frame = formFrame(visit, 'remove-image', page);
-    return {
-      ...frame,
-      hidden: { ...frame.hidden, image: image.id },
-      title: siteWords.removeImage[visit.lang],
-      lead: ownPageWords.removeImageLead[visit.lang],
-      before: <PostFigure visit={visit} post={page} image={image} />,
-    };
-  },
-  act: ({ ctx, viewer }, { page, image }) => removePostImage(ctx, viewer, page.id, image.id),
-  refusals: { ...refusals, ...imageRefusals, ...postImageRefusals },
-});
-
-const moveScreens: ActScreens = fieldScreens({
-  load: loadOwnPage,
-  fields: { way: ask.hidden().check((way) => way !== 'up' && way !== 'down' && 'REQUIRED') },
-  page: (visit) => ({ ...formFrame(visit, 'save', null), title: ownPageWords.title[visit.lang] }),
-  act: ({ ctx, viewer }, page, { values, key }) =>
-    movePage(ctx, viewer, page, values.way === 'up' ? 'up' : 'down', key),
-  refusals,
-});
-
 const pageForms: Readonly<Record<PageForm, ActScreens>> = {
-  save: saveScreens,
-  publish: publishScreens,
   unpublish: unpublishScreens,
   delete: deleteScreens,
-  'add-image': addImageScreens,
-  'remove-image': removeImageScreens,
 };
 
 /** GET /territoire/pages: with `?act=…&id=…`, one of a page's forms. */
@@ -255,12 +104,8 @@ export function pageFormOr(editor: Screen): Screen {
 
 /** POST /territoire/pages */
 export const changeOwnPage: Screen = byField('act', {
-  save: pageForms.save.post,
-  publish: pageForms.publish.post,
-  unpublish: pageForms.unpublish.post,
-  delete: pageForms.delete.post,
-  'remove-image': pageForms['remove-image'].post,
-  move: moveScreens.post,
+  unpublish: unpublishScreens.post,
+  delete: deleteScreens.post,
 });
 
 /** The page at this address. Its team also reads one that is not published. */

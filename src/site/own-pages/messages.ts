@@ -16,15 +16,6 @@ export const ownPageWords = {
   },
   placement: { fr: 'Lien sur le site', en: 'Link on the site' },
   chooseAddress: { fr: 'Choisir l’adresse', en: 'Choose the address' },
-  edit: { fr: 'Modifier la page', en: 'Edit the page' },
-  editPublishedLead: {
-    fr: 'Cette page est publiée : vos modifications seront visibles dès l’enregistrement.',
-    en: 'This page is published: your changes show as soon as you save.',
-  },
-  publishLead: {
-    fr: 'La page et ses images seront visibles de tous, et la recherche du site les trouvera.',
-    en: 'Everybody will be able to read the page, see its images and find it in the site search.',
-  },
   unpublishLead: {
     fr: 'La page est retirée du site, du menu et de la recherche. Votre équipe la voit encore et peut la publier de nouveau.',
     en: 'The page is removed from the site, the menu and the search. Your team still sees it and can publish it again.',
@@ -33,14 +24,6 @@ export const ownPageWords = {
   deleteLead: {
     fr: 'Vous ne pourrez pas la récupérer, et ses liens ne fonctionneront plus. Pour seulement la masquer, dépubliez-la.',
     en: 'You will not be able to get it back, and links to it will stop working. To only hide it, unpublish it.',
-  },
-  addImageLead: {
-    fr: 'La première image s’affiche en haut de la page et dans ses aperçus. Les autres s’affichent après le texte.',
-    en: 'The first image appears at the top of the page and in its previews. The others appear after the text.',
-  },
-  removeImageLead: {
-    fr: 'L’image est retirée de la page et n’est plus accessible.',
-    en: 'The image is removed from the page and can no longer be opened.',
   },
 } as const;
 

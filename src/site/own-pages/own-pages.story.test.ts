@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict';
 import sharp from 'sharp';
-import type { Said } from '#kit/base/i18n.ts';
 import { present } from '#kit/base/result.ts';
-import { formWords } from '#kit/forms/messages.ts';
+import { addPage, publishPage } from '../../../test/harness/page-steps.ts';
 import { leadOfNewTerritory, newUser } from '../../../test/harness/site-steps.ts';
 import { lastEntry, storedRows } from '../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
@@ -13,27 +12,16 @@ import { siteWords } from '../posts/messages.ts';
 import { settingsWords } from '../settings/messages.ts';
 import { issueSetUpLink } from '../settings/set-up.actions.ts';
 import { ownPageRefusals, ownPageWords as w } from './messages.ts';
+import { addPagePath } from './paths.rules.ts';
 
 const list = '/territoire/pages';
 
-async function write(editor: Visitor, answers: Record<string, string>): Promise<SeenPage> {
-  const form = await editor.get(`${list}?act=save&image=oui`);
-  return editor.send(form.form(formWords.saveDraft), { bodyFr: 'Un texte.', ...answers });
+async function create(team: Visitor, answers: Record<string, string>): Promise<SeenPage> {
+  return team.send((await team.get(addPagePath)).form(editorWords.createPage), answers);
 }
 
-/** Opens one of the forms that release 0.9 had for the page at this path. */
-async function formOf(editor: Visitor, { path }: SeenPage, act: string): Promise<SeenPage> {
-  const link = (await editor.get(path)).link(pageWords.edit);
-  return editor.get(link.replace(/\/([^/]+)$/, `?act=${act}&id=$1`));
-}
-
-async function confirm(editor: Visitor, page: SeenPage, act: string, label: Said): Promise<SeenPage> {
-  await editor.send((await formOf(editor, page, act)).form(label));
-  return editor.get(page.path);
-}
-
-async function publish(editor: Visitor, answers: Record<string, string>): Promise<SeenPage> {
-  return confirm(editor, await write(editor, answers), 'publish', siteWords.publish);
+async function publish(team: Visitor, answers: Record<string, string>, text = 'Un texte.'): Promise<void> {
+  await publishPage(team, await addPage(team, answers, text));
 }
 
 function pageLinks(page: SeenPage, within: string): string[] {
@@ -53,18 +41,14 @@ onPeople('a page is drafted, published, renamed, unpublished and deleted', async
     }
     return found;
   };
-  const draft = await write(lead, {
-    titleFr: 'Notre <équipe>',
-    titleEn: 'Our team',
-    bodyFr: '## Qui\n\nZanzibar',
-  });
-  assert.equal(draft.path, '/pages/notre-equipe');
-  draft.shows(editorWords.draftNotice, 'Notre <équipe>');
-  assert.equal(draft.root.querySelector('main h2')?.text, 'Qui');
+  const editor = await addPage(lead, { titleFr: 'Notre <équipe', titleEn: 'Our team' }, '## Qui\n\nZanzibar');
+  const draft = await lead.get('/pages/notre-equipe');
+  draft.shows(editorWords.draftNotice, 'Notre <équipe');
+  assert.ok(draft.root.querySelectorAll('main :is(h2, h3)').some((one) => one.text === 'Qui'));
   const bytes = await sharp({ create: { width: 40, height: 30, channels: 3, background: 'teal' } })
     .png()
     .toBuffer();
-  await lead.send((await formOf(lead, draft, 'add-image')).form(siteWords.addImage), {
+  await lead.send((await lead.get(`${editor}/ajouter/picture`)).form(editorWords.save), {
     files: new File([new Uint8Array(bytes)], 'salle.png', { type: 'image/png' }),
     altFr: 'La salle',
   });
@@ -78,7 +62,10 @@ onPeople('a page is drafted, published, renamed, unpublished and deleted', async
   assert.deepEqual(await statuses(draft.path, image), [404, 404]);
   assert.deepEqual(await listing(draft.path), []);
 
-  const published = await confirm(lead, illustrated, 'publish', siteWords.publish);
+  (await lead.post(`${editor}/brouillon`, {})).withStatus(422);
+  assert.deepEqual(await statuses(draft.path), [404]);
+
+  await publishPage(lead, editor);
   assert.partialDeepStrictEqual(await lastEntry(world), {
     event: 'own_page.published',
     role: 'territory_lead',
@@ -94,42 +81,35 @@ onPeople('a page is drafted, published, renamed, unpublished and deleted', async
   const [row] = await storedRows(world, 'site.post');
   assert.deepEqual(await statuses('/actualites/notre-equipe', `/actualites/${row?.['slug']}`), [404, 404]);
 
-  const form = (await formOf(lead, published, 'save')).form(siteWords.save);
-  const renamed = await lead.send(form, { address: 'https://example.org/pages/L’équipe' });
-  assert.equal(renamed.path, '/pages/l-equipe');
+  const form = (await lead.get(`${editor}/adresse`)).form(editorWords.save);
+  await lead.send(form, { address: 'https://example.org/pages/L’équipe' });
+  const renamed = (await visitor.get('/pages/l-equipe')).withStatus(200);
   assert.equal((await visitor.raw(`/en${draft.path}`)).headers.get('location'), '/en/pages/l-equipe');
   for (const [address, code] of [
     ['notre-equipe', 'ADDRESS_TAKEN'],
     ['l-equipe', 'ADDRESS_TAKEN'],
     ['???', 'ADDRESS_INVALID'],
   ] as const)
-    assert.deepEqual((await write(lead, { titleFr: 'Autre', address })).refusals(ownPageRefusals), {
+    assert.deepEqual((await create(lead, { titleFr: 'Autre', address })).refusals(ownPageRefusals), {
       address: code,
     });
 
-  const bare = await confirm(
-    lead,
-    renamed,
-    `remove-image&image=${image.split('/').at(-1)}`,
-    siteWords.removeImage,
-  );
-  assert.deepEqual(await statuses(image), [404]);
-  const hidden = await confirm(lead, bare, 'unpublish', siteWords.unpublish);
+  await lead.send((await lead.follow(await lead.get(editor), siteWords.unpublish)).form(siteWords.unpublish));
+  const hidden = await lead.get(renamed.path);
   hidden.shows(editorWords.draftNotice);
-  assert.deepEqual(await statuses(draft.path, renamed.path), [404, 404]);
+  assert.deepEqual(await statuses(draft.path, renamed.path, image), [404, 404, 404]);
   assert.deepEqual(await listing(renamed.path), []);
 
-  const deletion = (
-    await formOf(lead, await confirm(lead, hidden, 'publish', siteWords.publish), 'delete')
-  ).form(w.delete);
+  const deletion = (await lead.follow(await publishPage(lead, editor), w.delete)).form(w.delete);
   for (const _ of ['first click', 'second click'])
     assert.equal((await lead.send(deletion)).withStatus(200).path, list);
   assert.deepEqual(await listing(renamed.path), []);
   assert.equal((await lead.get(renamed.path)).status, 404);
-  assert.equal((await write(lead, { titleFr: 'Notre équipe' })).path, draft.path);
+  await addPage(lead, { titleFr: 'Notre équipe' });
+  (await lead.get(draft.path)).shows('Notre équipe');
 });
 
-onPeople('each territory places and orders its own pages', async (world) => {
+onPeople('each territory places its own pages', async (world) => {
   const [lead, visitor] = [await world.enter('mandate/territory-lead'), world.visitor()];
   for (const [titleFr, placement] of [
     ['Acteurs', 'menu'],
@@ -138,16 +118,15 @@ onPeople('each territory places and orders its own pages', async (world) => {
     ['Annexe', 'none'],
   ] as const)
     await publish(lead, { titleFr, placement });
-  const [offer] = await storedRows(world, 'site.post', { address: 'offre' });
-  await lead.post(list, { act: 'move', way: 'up', id: String(offer?.['id']) });
   const home = await visitor.get('/');
-  assert.deepEqual(pageLinks(home, '.site-nav'), ['/pages/offre', '/pages/acteurs']);
-  assert.deepEqual(pageLinks(home, '.site-footer'), ['/pages/offre', '/pages/acteurs', '/pages/locaux']);
+  assert.deepEqual(pageLinks(home, '.site-nav'), ['/pages/acteurs', '/pages/offre']);
+  assert.deepEqual(pageLinks(home, '.site-footer'), ['/pages/acteurs', '/pages/offre', '/pages/locaux']);
   assert.equal((await visitor.get('/pages/annexe')).status, 200);
 
   const other = await leadOfNewTerritory(world, 'Armor');
-  const theirs = await publish(other, { titleFr: 'Offre', bodyFr: 'Bretagne' });
-  assert.equal(theirs.path, '/territoires/armor/pages/offre');
+  await publish(other, { titleFr: 'Offre' }, 'Bretagne');
+  const theirs = await visitor.get('/territoires/armor/pages/offre');
+  theirs.shows('Bretagne');
   assert.deepEqual(pageLinks(await visitor.get('/territoires/armor'), '.site-nav'), [theirs.path]);
   (await visitor.get('/pages/offre')).lacks('Bretagne');
   assert.ok((await visitor.get('/sitemap.xml')).body.includes(theirs.path));

@@ -2,17 +2,15 @@ import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { sitePermissions } from '../core/permissions.ts';
 import { addDocumentScreens, removeDocumentScreens, showDocument } from './documents.page.tsx';
-import { addImageScreens, addPageScreens, changeOwnPage, showOwnPageImage } from './forms.page.tsx';
-import { newPagePath, pageListPath } from './paths.rules.ts';
+import { changeOwnPage, showOwnPageImage } from './forms.page.tsx';
+import { pageListPath } from './paths.rules.ts';
 
 const writers = those(sitePermissions, 'post.write');
 
 export const ownPagesRoutes: readonly Route[] = [
   at('GET', '/pages/:slug/images/:id', everybody(), showOwnPageImage),
-  at('POST', '/pages/:slug/images', writers, addImageScreens.post, { upload: true }),
   ...form('/pages/:slug/documents', writers, addDocumentScreens),
   at('GET', '/pages/:slug/documents/:id', everybody(), showDocument),
   ...form('/pages/:slug/documents/:id/retrait', writers, removeDocumentScreens),
   at('POST', pageListPath, writers, changeOwnPage),
-  at('POST', newPagePath, writers, addPageScreens.post, { upload: addPageScreens.upload }),
 ];

@@ -1,5 +1,5 @@
 // A page that the team added is a post, which holds its address, its state and its PDFs. The post also holds a title, a text
-// and pictures: all that release 0.9 stored, and what its forms still write. These rules show them as sections.
+// and pictures, which are all that a page stored by release 0.9 has. These rules show them as sections.
 import type { Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { asSyntax1 } from '#kit/formats/rich-text.ts';

@@ -93,7 +93,7 @@ export const newPageScreens: ActScreens = fieldScreens({
   act: async ({ ctx, viewer }, _, { values: { title, placement, ...typed }, once }) => {
     const address = addressFrom(typed.address || title.fr);
     if (address === '') return refuse(invalidAddress);
-    const texts = { titleFr: title.fr, titleEn: title.en, bodyFr: '', bodyEn: '' };
+    const texts = { titleFr: title.fr, titleEn: title.en };
     const created = await createPage(ctx, viewer, { ...texts, address, placement, once });
     if (!created.ok) return created;
     return ok(`${placeOf({ name: 'added', post: { id: created.value, path: '' } }).editor}/ajouter`);

@@ -13,7 +13,7 @@ import { versionField } from '../core/fields.component.ts';
 import { placeOf, type Section, withSection } from '../core/page.rules.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
 import { savePage } from './actions.ts';
-import { loadPage, saveEdit, savingFields } from './editing.page.ts';
+import { loadPage, saveEdit } from './editing.page.ts';
 import { findAddedPage, findPage, type Page } from './queries.ts';
 
 interface Row extends Page {
@@ -33,7 +33,7 @@ export const moveForm: DeclaredForm<Row> = fieldForm({
       .hidden()
       .check((way) => way !== 'up' && way !== 'down' && 'REQUIRED')
       .onlyWith('position', ['']),
-    saving: savingFields(row),
+    saving: ask.fixed(row.number),
   }),
   form: ({ lang }, row) => {
     const { section, content } = row;
@@ -42,7 +42,6 @@ export const moveForm: DeclaredForm<Row> = fieldForm({
     );
     return {
       path: `${placeOf(row).editor}/sections/${section.id}/ordre`,
-      hidden: { draft: 'yes' },
       button: ways.map((value) => ({ label: editorWords[value][lang], kind: 'quiet', name: 'way', value })),
     };
   },

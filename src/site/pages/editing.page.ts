@@ -3,7 +3,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isId } from '#kit/base/ids.ts';
 import { ok, type Result } from '#kit/base/result.ts';
-import { ask } from '#kit/fields/ask.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
 import { found } from '#kit/http/stop.ts';
@@ -55,40 +54,31 @@ async function otherPages(visit: Visit): Promise<EditedPage['others']> {
   };
 }
 
-/** The version that an edit is saved on top of, and whether it goes to the draft. */
-interface Saving {
-  readonly number: number;
-  readonly draft: boolean;
-}
-
-/** The editor's forms post `draft`. A post without it is published at once, unless the page has a draft. */
-export function savingFields({ number, draft }: Page): FormField<Saving> {
-  return ask.group<Saving>({
-    number: versionField(number).named('version'),
-    draft: draft ? ask.fixed(true) : ask.hidden().map((text) => text !== '', String),
-  });
+/** The version that an edit is saved on top of. */
+export function savingFields({ number }: Page): FormField<number> {
+  return versionField(number).named('version');
 }
 
 /**
- * Answers where to see the result: for a draft, the editor. `part` is the heading or the section that the form edits.
+ * Saves to the draft, and answers the editor's address. `part` is the heading or the section that the form edits.
  * If nobody changed that part since the form was drawn, the changes to the others do not stop the save.
  */
 export async function saveEdit(
   { ctx, viewer, params }: Visit,
   page: Page,
   content: PageContent,
-  { values: { saving }, once }: Submitted<{ readonly saving: Saving }>,
+  { values: { saving }, once }: Submitted<{ readonly saving: number }>,
   part: string | undefined = params['section'],
 ): Promise<Result<string, SaveRefusal>> {
   const partOf = ({ heading, sections }: PageContent): unknown =>
     part === headingId ? heading : sections.find((one) => one.id === part);
   const isUntouched =
     part !== undefined &&
-    saving.number < page.number &&
-    isSame(partOf(await earlierContent(ctx, page, { upTo: saving.number })), partOf(page.content));
-  const number = isUntouched ? page.number : saving.number;
-  const saved = await savePage(ctx, viewer, { ...page, number, draft: saving.draft }, content, once);
-  if (!saved.ok || !saving.draft) return saved;
+    saving < page.number &&
+    isSame(partOf(await earlierContent(ctx, page, { upTo: saving })), partOf(page.content));
+  const number = isUntouched ? page.number : saving;
+  const saved = await savePage(ctx, viewer, { ...page, number, draft: true }, content, once);
+  if (!saved.ok) return saved;
   return ok(placeOf(page).editor + (part ? `?section=${encodeURIComponent(part)}` : ''));
 }
 

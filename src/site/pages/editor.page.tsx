@@ -77,7 +77,6 @@ export const sectionScreens: ActScreens = fieldScreens({
     section: sectionFields(visit, edited.section, edited.indicators),
     position: ask.integer(editorWords.position, { min: 1, max: 999 }).optional().askedIf(false),
     saving: savingFields(edited),
-    syntax: ask.hidden(),
     uploads: uploadFields(edited.section),
   }),
   page: (visit, edited) => {
@@ -88,8 +87,7 @@ export const sectionScreens: ActScreens = fieldScreens({
     const shown = text && isRich && !syntax ? { ...text, ...inBoth((lang) => toSyntax2(text[lang])) } : text;
     return {
       ...frame,
-      // The page writes in syntax 2. A program that does not say so keeps syntax 1.
-      ...(isRich && { hidden: { ...frame.hidden, syntax: '2' }, data: richEditorData(visit) }),
+      ...(isRich && { data: richEditorData(visit) }),
       title: sectionTitle(section, visit),
       saved: position
         ? { section: { ...section, text: shown }, uploads: { files: [], alt: images?.[0]?.alt ?? null } }
@@ -99,10 +97,10 @@ export const sectionScreens: ActScreens = fieldScreens({
   },
   act: async (visit, edited, sent) => {
     const { id, kind, images } = edited.section;
-    const { section: typed, uploads, position, syntax } = sent.values;
+    const { section: typed, uploads, position } = sent.values;
     const stored = await storeUploads(visit.ctx, uploads.files, kind);
     if (!stored.ok) return stored;
-    const rich = syntax === '2' && (await richPartsOf(visit, typed.text));
+    const rich = isWritten(kind) && (await richPartsOf(visit, typed.text));
     const section = withShownPortraits(
       withUploads({ ...typed, ...rich, id, kind, images }, stored.value, uploads.alt),
     );

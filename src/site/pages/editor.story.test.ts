@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import sharp from 'sharp';
 import { routes } from '#app/routes.ts';
+import { addPage } from '../../../test/harness/page-steps.ts';
 import { leadOfNewTerritory } from '../../../test/harness/site-steps.ts';
-import { storedRow } from '../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { sectionNames, editorWords as w } from '../core/editor.messages.ts';
@@ -10,7 +10,6 @@ import { menuPaths } from '../core/menu.rules.ts';
 import { pages } from '../core/page.rules.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
 import { ownPageWords } from '../own-pages/messages.ts';
-import { addPagePath, pageListPath } from '../own-pages/paths.rules.ts';
 import { siteWords } from '../posts/messages.ts';
 import { uploadRefusals } from './messages.ts';
 
@@ -29,11 +28,6 @@ async function upload(team: Visitor, path: string, files: File[], answers = {}):
   return team.navigate(path, body);
 }
 
-async function addPage(team: Visitor, titleFr: string): Promise<string> {
-  const kinds = await team.send((await team.get(addPagePath)).form(w.createPage), { titleFr });
-  return kinds.path.replace(/\/ajouter$/, '');
-}
-
 const texts = ({ root }: SeenPage, selector: string) =>
   root.querySelectorAll(selector).map((one) => one.text.trim());
 const sources = ({ root }: SeenPage) =>
@@ -43,7 +37,7 @@ onPeople(
   'an added page is made of sections, and its draft is nowhere until it is published',
   async (world) => {
     const [team, visitor] = [await world.enter('mandate/territory-editor'), world.visitor()];
-    const [editor, path] = [await addPage(team, 'Association'), '/pages/association'];
+    const [editor, path] = [await addPage(team, { titleFr: 'Association' }), '/pages/association'];
     assert.ok(
       texts(await team.get(`${editor}/ajouter`), '.section-kinds a').includes(sectionNames.people.fr),
     );
@@ -215,7 +209,7 @@ onPeople(
   },
 );
 
-onPeople('a text takes a table and a picture, and a program’s text stays as it is typed', async (world) => {
+onPeople('a text takes a table and a picture', async (world) => {
   const [team, visitor] = [await world.enter('mandate/territory-editor'), world.visitor()];
   const { editor } = pages.home;
   const page = await team.get(`${editor}/ajouter/text`);
@@ -227,13 +221,10 @@ onPeople('a text takes a table and a picture, and a program’s text stays as it
   await team.send(page.form(w.save), { textFr });
   const [image = ''] = sources(await team.get(`${editor}/apercu`));
   assert.equal((await visitor.raw(image)).status, 404);
-  await team.post(`${editor}/ajouter/text`, { titleFr: 'Programme', textFr, position: '1' });
-  const first = (await team.get(editor)).link('Programme');
-  await team.send((await team.send((await team.get(first)).form(w.save))).form(w.publish));
+  await team.send((await team.get(editor)).form(w.publish));
   const home = await visitor.get('/');
   assert.deepEqual([texts(home, 'main td'), sources(home)], [['Bureau', '90'], [image]]);
   assert.equal((await visitor.raw(image)).status, 200);
-  home.shows('| Tarif | Prix |');
 });
 
 onPeople('the programme’s and the legal pages take a picture in a text', async (world) => {
@@ -258,19 +249,9 @@ onPeople('the programme’s and the legal pages take a picture in a text', async
   }
 });
 
-onPeople('a long text that a released form stored can be corrected in the editor', async (world) => {
-  const team = await world.enter('mandate/territory-editor');
-  const bodyFr = 'Un article des statuts. '.repeat(1000).trim();
-  await team.post(pageListPath, { act: 'save', titleFr: 'Statuts', bodyFr, placement: 'menu' });
-  const editor = `${pageListPath}/${(await storedRow(world, 'site.post', { address: 'statuts' })).id}`;
-  const form = (await team.get(`${editor}/sections/texte`)).form(w.save);
-  await team.send((await team.send(form, { textFr: `${bodyFr} Annexe.` })).form(w.publish));
-  (await world.visitor().get('/pages/statuts')).shows('Annexe.');
-});
-
 onPeople('a page’s new placement replaces what the menus’ editor chose for it', async (world) => {
   const team = await world.enter('mandate/territory-editor');
-  const editor = await addPage(team, 'Statuts');
+  const editor = await addPage(team, { titleFr: 'Statuts' });
   await team.send((await team.get(editor)).form(w.publish));
   const save = async (answers) => team.send((await team.get(`${editor}/adresse`)).form(w.save), answers);
   const isInMenu = async () => texts(await world.visitor().get('/'), '.site-nav a').includes('Statuts');

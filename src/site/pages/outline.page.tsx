@@ -45,7 +45,7 @@ export function formPage(
   return {
     button: w.save,
     crumbs: [{ path: editor, label: labelOf(edited, visit) }],
-    hidden: { version: String(edited.number), draft: 'yes' },
+    hidden: { version: String(edited.number) },
     beside: <a href={visit.href(editor)}>{w.cancel}</a>,
     draw: ({ title, heading, body }) => {
       const lead = heading?.lead && <p class="field-hint">{heading.lead}</p>;

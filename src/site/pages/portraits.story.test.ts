@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import sharp from 'sharp';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
+import { publishPage } from '../../../test/harness/page-steps.ts';
 import { storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { type PageContent, pages } from '../core/page.rules.ts';
@@ -9,12 +10,11 @@ import { siteWords } from '../posts/messages.ts';
 import { settingsWords } from '../settings/messages.ts';
 
 const { editor } = pages.home;
-const atOnce = { draft: '' };
 
 onPeople('a portrait stays with its item, and is no longer served without it', async (world) => {
   const [team, visitor] = [await world.enter('mandate/territory-editor'), world.visitor()];
   const names = { 'items-1-titleFr': 'Ana (fictive)', 'items-2-titleFr': 'Léo (fictif)' };
-  await saveForm(team, `${editor}/ajouter/cards`, { titleFr: 'Le bureau', ...names, ...atOnce });
+  await saveForm(team, `${editor}/ajouter/cards`, { titleFr: 'Le bureau', ...names });
   const { content } = await storedRow(world, 'site.page_version', {
     page: 'home',
     number: (await storedRows(world, 'site.page_version', { page: 'home' })).length,
@@ -27,19 +27,21 @@ onPeople('a portrait stays with its item, and is no longer served without it', a
     item: '2 Léo (fictif)',
     files: new File([new Uint8Array(photo)], 'leo.png'),
   });
-  await team.post(`${editor}/brouillon`, {});
+  await publishPage(team, editor);
   const shown = async () => (await visitor.get('/')).root.querySelectorAll('.item-portrait');
   const address = (await shown())[0]?.querySelector('img')?.getAttribute('src') ?? assert.fail('no portrait');
 
   const section = `${editor}/sections/${id}`;
-  await saveForm(team, section, { 'items-2-titleFr': 'Léo Fictif', ...atOnce });
+  await saveForm(team, section, { 'items-2-titleFr': 'Léo Fictif' });
+  await publishPage(team, editor);
   assert.deepEqual(
     (await shown()).map((one) => one.text),
     ['Léo Fictif'],
   );
   assert.equal((await visitor.raw(address)).status, 200);
 
-  await saveForm(team, section, { 'items-2-image': '', ...atOnce });
+  await saveForm(team, section, { 'items-2-image': '' });
+  await publishPage(team, editor);
   assert.deepEqual([(await shown()).length, (await visitor.raw(address)).status], [0, 404]);
 });
 

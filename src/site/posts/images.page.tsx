@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import { altField, creditField, photoFileField, photoLimits } from '#kit/fields/image-fields.ts';
 import { imageRefusals } from '#kit/files/images.ts';
-import type { ActPage, ActScreens } from '#kit/forms/act-screens.tsx';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { imageResponse } from '#kit/http/image-response.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -28,30 +28,19 @@ export function postImageResponse(visit: Visit, post: Post): Promise<Response> {
   return imageResponse(visit, image.sha256, post.withdrawn ? 'private, no-store' : 'public, no-cache');
 }
 
-/** The form that adds an image to a news item or to a page. */
-export function imageUploadScreens(
-  load: (visit: Visit) => Promise<Post>,
-  frame: (visit: Visit, post: Post) => Pick<ActPage, 'kicker' | 'lead' | 'crumbs' | 'path'>,
-): ActScreens {
-  return fieldScreens({
-    load,
-    fields: {
-      files: photoFileField(siteWords.image),
-      alt: altField(),
-      credit: creditField.optional(),
-    },
-    page: (visit, post) => ({ ...frame(visit, post), title: siteWords.addImage[visit.lang] }),
-    act: async ({ ctx, viewer }, post, { values: { files, alt, credit }, once }) =>
-      addPostImage(ctx, viewer, post.id, { bytes: await readFile(files.path), alt, credit, once }),
-    refusals,
-    files: photoLimits,
-  });
-}
-
-export const addImageScreens: ActScreens = imageUploadScreens(
-  async (visit) => found(await loadPost(visit)),
-  (visit, post) => ({ lead: siteWords.addImageLead[visit.lang], crumbs: crumbsTo(visit, post) }),
-);
+export const addImageScreens: ActScreens = fieldScreens({
+  load: async (visit) => found(await loadPost(visit)),
+  fields: { files: photoFileField(siteWords.image), alt: altField(), credit: creditField.optional() },
+  page: (visit, post) => ({
+    title: siteWords.addImage[visit.lang],
+    lead: siteWords.addImageLead[visit.lang],
+    crumbs: crumbsTo(visit, post),
+  }),
+  act: async ({ ctx, viewer }, post, { values: { files, alt, credit }, once }) =>
+    addPostImage(ctx, viewer, post.id, { bytes: await readFile(files.path), alt, credit, once }),
+  refusals,
+  files: photoLimits,
+});
 
 export const removeImageScreens: ActScreens = fieldScreens({
   load: async (visit) => {

@@ -10,7 +10,7 @@ import { imageRefusals } from '#kit/files/images.ts';
 import { storePhoto } from '#kit/files/stored-image.ts';
 import { atomFeed } from '#kit/formats/atom-feed.ts';
 import { withoutLiteralMarks } from '#kit/formats/plain-text.ts';
-import { type Syntax, toSyntax2 } from '#kit/formats/rich-text.ts';
+import { toSyntax2 } from '#kit/formats/rich-text.ts';
 import type { ActPage, ActScreens } from '#kit/forms/act-screens.tsx';
 import { publishButtons } from '#kit/forms/publish-buttons.ts';
 import { redirect } from '#kit/http/answers.ts';
@@ -246,8 +246,8 @@ const sourceFields = ask.group({
 
 type Texts = Pick<PostDraft, 'titleFr' | 'bodyFr' | 'titleEn' | 'bodyEn'>;
 
-/** The title and the text in either language or both, of a news item or of a page. */
-export const textFields: Readonly<Record<keyof Texts, FormField<string>>> = {
+/** The title and the text in either language or both. */
+const textFields: Readonly<Record<keyof Texts, FormField<string>>> = {
   titleFr: ask.text(siteWords.titleFr, { max: 200 }).ifBlankRead('titleEn'),
   bodyFr: ask
     .markdown(siteWords.bodyFr, { hint: siteWords.paragraphs, lines: 8, max: Infinity })
@@ -281,13 +281,10 @@ export function savedTexts({ title, body }: Post): Texts {
 }
 
 /** What its form shows: an English text is in the English fields. */
-export function editedTexts(post: Post): Texts {
+function editedTexts(post: Post): Texts {
   const { title, body } = post;
   return title.lang ? { titleFr: '', bodyFr: '', titleEn: title.en, bodyEn: body.en } : savedTexts(post);
 }
-
-/** The page writes in syntax 2. A program that does not say so keeps syntax 1. */
-const syntaxField: FormField<Syntax> = ask.hidden().map((text) => (text === '2' ? 2 : 1), String);
 
 /** The programme office may announce its labels on a territory's site, but not use that site's pictures. */
 function editorData(visit: Visit, labelCall: string | null | undefined): Record<string, string> {
@@ -297,12 +294,6 @@ function editorData(visit: Visit, labelCall: string | null | undefined): Record<
 function inSyntax2(post: Post): Post {
   return { ...post, body: post.richBody ?? { fr: toSyntax2(post.body.fr), en: toSyntax2(post.body.en) } };
 }
-
-/** Programs may send their own idempotency key, in any alphabet. */
-const ownKeyField: FormField<string | null> = ask
-  .hidden()
-  .named('once')
-  .map((key) => (/^.{8,200}$/.test(key) ? key : null));
 
 /** Texts that another page prepared. */
 export interface PreparedPost {
@@ -322,9 +313,7 @@ export function postScreens(load: (visit: Visit) => Promise<PreparedPost | null>
       ...newsFields,
       ...ask.section(siteWords.later, { publishAt: publishAtField(visit) }, { folded: true }),
       photo: newPhotoField(),
-      draft: ask.hidden(),
-      syntax: syntaxField,
-      ownKey: ownKeyField,
+      publish: ask.hidden(),
     }),
     page: (visit, prepared) => ({
       values: prepared?.texts,
@@ -332,19 +321,20 @@ export function postScreens(load: (visit: Visit) => Promise<PreparedPost | null>
       title: siteWords.write[visit.lang],
       button: publishButtons(visit.lang),
       crumbs: crumbsTo(visit, null),
-      hidden: { syntax: '2' },
       data: editorData(visit, prepared?.labelCall),
     }),
-    act: async ({ ctx, viewer }, prepared, { values: { photo, draft, ownKey, ...typed }, once }) => {
-      if (draft && typed.publishAt) return refuse({ field: 'publishDay', code: 'DRAFT_WITH_DATE' } as const);
+    act: async ({ ctx, viewer }, prepared, { values: { photo, publish, ...typed }, once }) => {
+      if (!publish && typed.publishAt)
+        return refuse({ field: 'publishDay', code: 'DRAFT_WITH_DATE' } as const);
       const stored = photo ? await storePhoto(ctx.files, photo, postImageSize) : ok(null);
       if (!stored.ok) return stored;
       return publishPost(ctx, viewer, {
         ...typed,
         photo: stored.value,
         labelCall: prepared?.labelCall,
-        keepAsDraft: draft !== '',
-        once: ownKey ?? once,
+        syntax: 2,
+        keepAsDraft: !publish,
+        once,
       });
     },
     refusals: { ...siteRefusals, ...imageRefusals, ...postImageRefusals, ...stateRefusals },
@@ -368,20 +358,18 @@ export const editPostScreens: ActScreens = fieldScreens({
   fields: (_, post) => ({
     ...newsFields,
     version: versionField(post.number),
-    syntax: syntaxField,
-    ownKey: ownKeyField,
   }),
   page: (visit, post) => ({
     title: siteWords.edit[visit.lang],
     lead: editorWords.formLead[visit.lang],
     button: siteWords.save[visit.lang],
     crumbs: crumbsTo(visit, post),
-    hidden: { version: String(post.number), syntax: '2' },
+    hidden: { version: String(post.number) },
     data: editorData(visit, post.labelCall),
     saved: { ...editedTexts(inSyntax2(post)), happenedOn: post.happenedOn, source: post.source },
   }),
-  act: ({ ctx, viewer }, post, { values: { version, ownKey, ...typed }, once }) =>
-    correctPost(ctx, viewer, post.id, version, { ...typed, once: ownKey ?? once }),
+  act: ({ ctx, viewer }, post, { values: { version, ...typed }, once }) =>
+    correctPost(ctx, viewer, post.id, version, { ...typed, syntax: 2, once }),
   refusals: siteRefusals,
   next: (slug) => `/actualites/${slug}`,
 });

@@ -114,7 +114,7 @@ onPeople('a post shows its tables and pictures, and a text of a program keeps it
   await api.done('PATCH', `/posts/${record.id}`, { title: { fr: 'Bilan 2026' }, body: record.body });
   assert.deepEqual(await shown('bilan'), [address, 'Santé', '120']);
 
-  await team.post('/actualites/nouvelle', { titleFr: 'Ancien', bodyFr });
+  await api.done('POST', '/posts', { title: { fr: 'Ancien' }, body: { fr: bodyFr }, state: 'published' });
   await team.send((await team.get('/actualites/ancien/modifier')).form(w.save), { titleFr: 'Relu' });
   assert.deepEqual(await shown('ancien'), []);
   (await world.visitor().get('/actualites/ancien')).shows('Relu', '| Santé | 120 |');
@@ -143,4 +143,10 @@ onPeople('posts are deleted, one or a selection, and come back as they were', as
   const refused = await team.send((await team.follow(list, w.undo)).form(w.restore));
   assert.deepEqual(refused.refusals(stateRefusals), { _form: 'ADDRESS_REUSED' });
   assert.deepEqual(await states(), ['deux unpublished', 'un published']);
+});
+
+onPeople('a post is published only if its form says so', async (world) => {
+  const team = await world.enter('mandate/territory-lead');
+  (await team.post('/actualites/nouvelle', { titleFr: 'Projet', bodyFr: 'Texte' })).shows(w.draft);
+  assert.equal((await world.visitor().raw('/actualites/projet')).status, 404);
 });

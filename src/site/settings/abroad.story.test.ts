@@ -65,7 +65,7 @@ onPeople('a text in English alone is shown on both sites, and marked as English'
   await saveForm(team, `${pages.home.editor}/ajouter/text`, { titleEn: 'Board', textEn: 'Nine volunteers.' });
   await team.send((await team.get(pages.home.editor)).form(editorWords.publish));
   const post = { titleEn: 'Launch party', bodyEn: 'Join us on the roof for our first evening.' };
-  await team.post('/actualites/nouvelle', { ...post, once: crypto.randomUUID() });
+  await team.post('/actualites/nouvelle', { ...post, publish: 'yes' });
   for (const [path, title] of [
     ['/', 'Board'],
     ['/actualites/launch-party', 'Launch party'],

@@ -76,9 +76,7 @@ onEmpty('a territory alone sees nothing of a programme, a council or an unticked
   ]);
   assert.equal((await lead.post('/territoire/enquetes/nouvelle', {})).status, 404);
 
-  // A released form has no areas: they stay as they are.
-  const { once } = (await lead.get('/site/reglages')).form(settingsWords.save).fields;
-  await lead.post('/site/reglages', { once: once ?? '', territory: 'yes', timeZone: 'Indian/Reunion' });
+  await saveSettings(lead, { timeZone: 'Indian/Reunion' });
   assert.partialDeepStrictEqual(await storedRow(world, 'site.settings'), {
     time_zone: 'Indian/Reunion',
     areas_off: ['surveys'],

@@ -70,7 +70,7 @@ export function timeZoneField(lang: Lang): FormField<string> {
 }
 
 /** A box for each area; those of the programme are shown once it is ticked. Gives the unticked ones. */
-function areaFields(lang: Lang): FormField<readonly Area[] | null> {
+function areaFields(lang: Lang): FormField<readonly Area[]> {
   const boxes = (needs: Area | undefined): FormField<readonly Area[]> =>
     ask.ticked(
       optionalAreas.filter((area) => areas[area].needs === needs),
@@ -89,8 +89,7 @@ function areaFields(lang: Lang): FormField<readonly Area[] | null> {
     .map<readonly Area[]>(
       ({ ofProgramme, others }) => allBut([...ofProgramme, ...others]),
       (unticked) => ({ ofProgramme: allBut(unticked), others: allBut(unticked) }),
-    )
-    .onlyIf((answers) => answers('areasAsked') !== '');
+    );
 }
 
 function nameFields(missing: readonly NeededOrganisation[]): FormField<OrganisationNames> {
@@ -111,8 +110,7 @@ function nameFields(missing: readonly NeededOrganisation[]): FormField<Organisat
 
 interface Activities {
   readonly runs: readonly Activity[];
-  /** Null for a post without `areasAsked`. */
-  readonly unticked: readonly Area[] | null;
+  readonly unticked: readonly Area[];
   readonly names: OrganisationNames;
 }
 

@@ -7,9 +7,6 @@ import {
   type SiteSettings,
 } from '../core/settings.rules.ts';
 
-/** Sent with the areas' boxes. A form without it leaves the areas as they are. */
-export const areasAsked = { areasAsked: 'yes' } as const;
-
 export function areaField(area: Area): string {
   return `area-${area}`;
 }

@@ -29,7 +29,7 @@ import {
   siteNameField,
   timeZoneField,
 } from './fields.component.ts';
-import { areasAsked, newOrganisations } from './form.rules.ts';
+import { newOrganisations } from './form.rules.ts';
 import { settingsWords } from './messages.ts';
 import { type SetUp, setUp } from './set-up.actions.ts';
 import { setUpLinkFault } from './set-up.queries.ts';
@@ -103,15 +103,13 @@ const form = fieldScreens({
       lead: w.setUpLead,
       button: w.create,
       crumbs: [{ path: '/', label: w.home }],
-      hidden: areasAsked,
       ...(request.method === 'GET' && { data: { 'proposes-zone': 'yes' } }),
       values: { timeZone: defaultTimeZone, unticked: [] },
     };
   },
   act: async ({ ctx, lang }, { token }, { values }) => {
-    const { person, area, name, signature, colour, homeLabel, file, names, ...typed } = values;
+    const { person, area, name, signature, colour, homeLabel, file, names, ...settings } = values;
     const identity = { name, signature, colour, homeLabel };
-    const settings = { ...typed, unticked: typed.unticked ?? undefined };
     return setUp(ctx, token, {
       ...settings,
       lang,

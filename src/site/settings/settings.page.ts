@@ -1,6 +1,5 @@
 import { h } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { ok } from '#kit/base/result.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
@@ -17,7 +16,7 @@ import { siteRefusals } from '../core/refusals.messages.ts';
 import { activities, neededOrganisations } from '../core/settings.rules.ts';
 import { identityOf, siteState } from '../core/site.queries.ts';
 import { activityFields, identityFields, logoField, timeZoneField } from './fields.component.ts';
-import { areasAsked, newOrganisations } from './form.rules.ts';
+import { newOrganisations } from './form.rules.ts';
 import { settingsWords } from './messages.ts';
 import { saveIdentity, saveSettings, storeLogo } from './settings.actions.ts';
 
@@ -54,13 +53,11 @@ export const settingsScreens: ActScreens = fieldScreens({
       lead: w.settingsLead,
       button: w.save,
       crumbs: [{ path: '/mon-espace', label: frameWords.workspace[lang] }],
-      hidden: areasAsked,
       values: { keepsEventHours: true },
       saved: { runs, unticked: state.unticked ?? [], timeZone: state.timeZone },
     };
   },
-  act: ({ ctx, viewer, site }, { state, existing }, { values: { names, ...typed }, once }) => {
-    const settings = { ...typed, unticked: typed.unticked ?? state.unticked };
+  act: ({ ctx, viewer, site }, { existing }, { values: { names, ...settings }, once }) => {
     const organisations = newOrganisations(names, settings, site.identity.name, existing);
     return saveSettings(ctx, viewer, { ...settings, organisations }, once);
   },
@@ -77,7 +74,6 @@ export const identityScreens: ActScreens = fieldScreens({
     identity: identityFields(lang),
     removeLogo: ask.tick(settingsWords.removeLogo).askedIf(logo !== undefined),
     file: logoField,
-    stay: ask.hidden(),
   }),
   page: (visit, identity) => {
     const { lang } = visit;
@@ -87,20 +83,18 @@ export const identityScreens: ActScreens = fieldScreens({
       button: w.save,
       crumbs: [{ path: '/mon-espace', label: frameWords.workspace[lang] }],
       side: h(SitePreview, { visit, href: visit.href(menuPaths.preview) }),
-      hidden: { stay: 'yes' },
       saved: { identity },
     };
   },
-  act: async ({ ctx, viewer }, before, { values: { identity, removeLogo, file, stay } }) => {
+  act: async ({ ctx, viewer }, before, { values: { identity, removeLogo, file } }) => {
     const kept = removeLogo ? undefined : before.logo;
     const logo = file ? await storeLogo(ctx, file) : kept;
-    const saved = await saveIdentity(ctx, viewer, { ...identity, logo, menus: before.menus });
-    return saved.ok ? ok(stay !== '') : saved;
+    return saveIdentity(ctx, viewer, { ...identity, logo, menus: before.menus });
   },
   refusals: siteRefusals,
   files: logoLimits,
-  // The page stays beside its preview. A program's post leads home.
-  next: (stays) => (stays ? '/territoire/identite' : '/'),
+  // The page stays beside its preview.
+  next: () => '/territoire/identite',
 });
 
 /** GET /logos/:hash: a logo in use, and no other stored file. */

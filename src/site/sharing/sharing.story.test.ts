@@ -50,7 +50,11 @@ for (const runs of ['Un territoire', 'Un programme', 'Un conseil'])
   onEmpty(`each address of the sitemap is public and canonical (${runs})`, async (world) => {
     await setUpWith(world, { [runs]: true });
     const lead = await leadOfNewTerritory(world, 'Léon');
-    await lead.post('/territoires/leon/actualites/nouvelle', { titleFr: 'Forum', bodyFr: 'Lundi' });
+    await lead.post('/territoires/leon/actualites/nouvelle', {
+      titleFr: 'Forum',
+      bodyFr: 'Lundi',
+      publish: 'yes',
+    });
     const visitor = world.visitor();
     assert.match(
       (await visitor.get('/robots.txt')).body,
@@ -85,7 +89,7 @@ onEmpty('a preview draws stored titles only, whatever their signs', async (world
   const lead = await leadOfNewTerritory(world, 'Léon');
   const titles = { 'r-d-b': 'R&D <b>', long: `Long ${'!'.repeat(190)}`, mark: 'Mark שָׁלוֹם 💡' };
   for (const titleFr of Object.values(titles))
-    await lead.post('/territoires/leon/actualites/nouvelle', { titleFr, bodyFr: 'Texte' });
+    await lead.post('/territoires/leon/actualites/nouvelle', { titleFr, bodyFr: 'Texte', publish: 'yes' });
   const visitor = world.visitor();
   const preview = async (query: string): Promise<string> => {
     const png = Buffer.from(await (await visitor.raw(`/territoires/leon/apercu.png?${query}`)).arrayBuffer());

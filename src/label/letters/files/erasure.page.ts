@@ -17,10 +17,9 @@ function describe(letter: NamedLetter, isTheirs: boolean, notes: readonly Said[]
 
 /** The letters and offers that the erasure page lists. */
 export async function findSignedLetters(ctx: Ctx, person: ErasedPerson): Promise<SignedDocument[]> {
-  const letters = (await reachedLetters(ctx, person)).map((one) => ({
-    ...describe(one, one.isTheirs, [one.isFiled ? w.filed : w.unfiled, one.hasFile ? w.pdf : w.typed]),
-    goesWithoutList: one.goesWithoutList,
-  }));
+  const letters = (await reachedLetters(ctx, person)).map((one) =>
+    describe(one, one.isTheirs, [one.isFiled ? w.filed : w.unfiled, one.hasFile ? w.pdf : w.typed]),
+  );
   const offers = (await reachedOffers(ctx, person)).map((one) => describe(one, true, [w.offer]));
   return [...letters, ...offers];
 }

@@ -6,7 +6,7 @@ import type { ErasedPerson } from '#kit/context/declaration-shape.ts';
 import { isSamePerson, isSimilarName } from '#kit/imports/person-names.ts';
 import { compareNames, namesListedAt } from '#people/public.ts';
 import { presentAddress } from '../recipient.queries.ts';
-import { hasContactAt, spellsSignatory } from '../signatory.queries.ts';
+import { spellsSignatory } from '../signatory.queries.ts';
 
 type Reader = Pick<Ctx, 'db' | 'data'>;
 
@@ -58,8 +58,7 @@ async function namedVersions({ db }: Reader, person: ErasedPerson): Promise<Vers
   return rows;
 }
 
-/** `unproven`: a PDF that came with their address, when no name says whose address it is. */
-type Owner = 'theirs' | 'unproven' | 'doubtful' | 'other';
+type Owner = 'theirs' | 'doubtful' | 'other';
 
 /** `listed` are the names under which the person's addresses are listed now: an address such as contact@ may have changed hands. */
 function ownership(version: Version, person: ErasedPerson, listed: readonly string[]): Owner {
@@ -69,11 +68,10 @@ function ownership(version: Version, person: ErasedPerson, listed: readonly stri
   );
   if (email !== null && (person.addresses.includes(email) || (email === asked && wasSentToThem))) {
     if (isSpelled) return 'theirs';
-    if (listed.length === 0) return isPdf ? 'unproven' : 'theirs';
+    if (listed.length === 0) return isPdf ? 'doubtful' : 'theirs';
     return listed.every((own) => compareNames(own, name) === 'other') ? 'doubtful' : 'theirs';
   }
   const answersThem = email === null && wasSentToThem;
-  if (answersThem && cameFromAsked && listed.length === 0) return 'unproven';
   const isNamesake = name.includes(' ') && person.names.some((own) => isSamePerson(own, name));
   if (isNamesake || person.doubtfulAddresses.includes(email ?? '')) return 'doubtful';
   if (!answersThem) return 'other';
@@ -84,7 +82,6 @@ function ownership(version: Version, person: ErasedPerson, listed: readonly stri
 
 export interface ReachedLetter extends NamedLetter {
   readonly isTheirs: boolean;
-  readonly goesWithoutList: boolean;
   readonly isFiled: boolean;
   readonly hasFile: boolean;
   readonly versionIds: readonly string[];
@@ -93,7 +90,6 @@ export interface ReachedLetter extends NamedLetter {
 /** One entry for each letter and signatory, however many versions they signed. */
 export async function reachedLetters(ctx: Reader, person: ErasedPerson): Promise<ReachedLetter[]> {
   const listed = await namesListedAt(ctx, person.addresses);
-  const isContact = await hasContactAt(ctx, person.addresses);
   const reached = (await namedVersions(ctx, person))
     .map((version) => ({ ...version, owner: ownership(version, person, listed) }))
     .filter(({ owner }) => owner !== 'other');
@@ -106,7 +102,6 @@ export async function reachedLetters(ctx: Reader, person: ErasedPerson): Promise
     return {
       ...latest,
       isTheirs: latest.owner === 'theirs',
-      goesWithoutList: latest.owner === 'unproven' && !isContact,
       isFiled: versions.some((one) => one.isFiled),
       hasFile: versions.some((one) => one.hasFile),
       versionIds: versions.map((one) => one.id),

@@ -49,11 +49,11 @@ function linkKey({ url, kind }: DoubtfulLink): string {
   return sha256(`${kind} ${url}`).slice(0, 10);
 }
 
-/** For the form's hidden field. It is never empty, unlike that of an earlier release's post. */
+/** For the form's hidden field. */
 export function linksSeenOf(links: readonly DoubtfulLink[]): string {
-  return links.map(linkKey).join('.') || 'none';
+  return links.map(linkKey).join('.');
 }
 
 export function unseenLinks(links: readonly DoubtfulLink[], seen: string): DoubtfulLink[] {
-  return seen === '' ? [] : links.filter((link) => !seen.split('.').includes(linkKey(link)));
+  return links.filter((link) => !seen.split('.').includes(linkKey(link)));
 }

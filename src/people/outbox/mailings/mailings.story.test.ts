@@ -187,11 +187,12 @@ onPeople('prospects are left out of the proposal, and namesakes are counted', as
   const tagged = { subject: 'Ancien', text: 'Bonjour *|FNAME|*,' };
   assert.deepEqual((await lead.send(form, tagged)).refusals(mailingRefusals), { text: 'FOREIGN_TAG' });
   const { once, list, seen } = form.fields;
-  assert.match(
-    (await lead.post(form.action, { once, list, seen, ...tagged })).path,
-    /^\/territoire\/personnes/,
-  );
-  assert.equal((await mailedTo(world, 'Ancien')).length, 3);
+  const post = (answers) =>
+    lead.post(form.action, { once, list, seen, ...letter, subject: 'Ancien', ...answers });
+  assert.deepEqual((await post(tagged)).refusals(mailingRefusals), { text: 'FOREIGN_TAG' });
+  assert.deepEqual((await post({})).refusals(mailingRefusals), { _form: 'NO_GROUP' });
+  await post({ 'to-contacts': 'yes' });
+  assert.deepEqual(await mailedTo(world, 'Ancien'), [address('alpha')]);
 });
 
 onPeople('a scheduled mailing reads its audience and its links again when it is due', async (world) => {

@@ -8,7 +8,7 @@ export type StoredState = 'draft' | 'scheduled' | 'held' | 'queued' | 'paused';
 export type Hold = 'late' | 'restored' | 'author' | 'links' | 'recipients' | 'erasure';
 
 /** What the form held besides the subject. The texts are Markdown. */
-export interface MailingContent extends Omit<TypedMessage, 'subject' | 'format'> {
+export interface MailingContent extends Omit<TypedMessage, 'subject'> {
   readonly closed: string;
   readonly reminder: boolean;
   readonly paymentLink: boolean;
@@ -63,7 +63,7 @@ export function isUnsent({ state }: Pick<StoredMailing, 'state'>): boolean {
 }
 
 export function storedDraft({ subject, content, lang }: WrittenMailing): Draft | null {
-  return content && draftOf({ ...content, subject, format: 'markdown' }, lang);
+  return content && draftOf({ ...content, subject }, lang);
 }
 
 export function shownState({ state, sent, waiting, failed, wasStopped }: CountedMailing): ShownState {

@@ -15,7 +15,7 @@ interface Start {
   readonly news: Omit<Draft, 'missing'> | null;
   readonly template: MessageTemplate | null;
   readonly event: InvitedEvent | null;
-  readonly reminderChoice: boolean | null;
+  readonly reminderChoice: boolean;
   readonly groups: readonly OfferedGroup[];
   readonly skippedGroups: readonly AudienceGroup[];
 }
@@ -39,12 +39,11 @@ export function startingValues({ ctx, lang, url }: Visit, start: Start): DraftVa
   const sendAt = draft?.sendAt && draft.sendAt > ctx.now() ? draft.sendAt : null;
   return {
     ...typedMessage((draft && storedDraft(draft)) ?? news ?? template ?? blank, lang),
-    format: 'markdown',
     missing,
     closed: closed || 'skip',
     paymentLink,
     repeats,
-    reminder: start.reminderChoice === true,
+    reminder: start.reminderChoice,
     ...Object.fromEntries(groups.map(({ group }) => [`to-${group}`, !skippedGroups.includes(group)])),
     when: sendAt ? 'later' : 'now',
     sendDay: sendAt && civilDay(sendAt),

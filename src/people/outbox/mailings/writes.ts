@@ -3,10 +3,10 @@ import { authorOf } from '#journal/record.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { isUnsent, type StoredMailing, type StoredState, type WrittenMailing } from './rules.ts';
 
-/** The draft that a form continues. A post without its version replaces whatever is stored. */
+/** The draft that a form continues. */
 export interface OpenDraft {
   readonly id: string;
-  readonly version: number | null;
+  readonly version: number;
 }
 
 /** Locks the draft, and says why it cannot be replaced. */
@@ -19,7 +19,7 @@ export async function draftObstacle(
     select state, version from people.mailing where id = ${draft.id} for update`.execute(tx);
   const [stored] = rows;
   if (!stored || !isUnsent(stored)) return 'DRAFT_GONE';
-  return draft.version === null || draft.version === stored.version ? null : 'DRAFT_CHANGED';
+  return draft.version === stored.version ? null : 'DRAFT_CHANGED';
 }
 
 interface Storing {
