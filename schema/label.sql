@@ -416,7 +416,7 @@ CREATE TABLE label.counted_figure (
   content jsonb NOT NULL,
   at timestamptz NOT NULL,
   person_id uuid NOT NULL,
-  mandate_id uuid NOT NULL,
+  mandate_id uuid,
   PRIMARY KEY (id),
   FOREIGN KEY (candidature_id) REFERENCES label.candidature(id)
 );

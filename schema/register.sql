@@ -465,7 +465,7 @@ CREATE TRIGGER company_fact_request_only_added BEFORE DELETE OR UPDATE OR TRUNCA
 CREATE TABLE register.company_fact_withdrawal (
   fact_id uuid NOT NULL,
   at timestamptz NOT NULL,
-  mandate_id uuid NOT NULL,
+  mandate_id uuid,
   import_id uuid,
   CONSTRAINT company_fact_withdrawn_once PRIMARY KEY (fact_id),
   FOREIGN KEY (import_id) REFERENCES register.company_fact_import(id),
@@ -869,9 +869,10 @@ CREATE TABLE register.hidden_item (
   subject text,
   exposed_by text,
   texts jsonb,
+  hidden_at timestamptz,
   PRIMARY KEY (id),
   FOREIGN KEY (actor_id) REFERENCES register.actor(id),
-  CHECK (exposed_by IN ('company', 'team', 'late_answer', 'merge')),
+  CHECK (exposed_by IN ('company', 'team', 'late_answer', 'merge', 'import')),
   CHECK (kind IN ('figure', 'need', 'text')),
   CHECK (side IN ('team', 'company'))
 );
@@ -1394,7 +1395,7 @@ CREATE TABLE register.merge_access (
   PRIMARY KEY (merge_id, mandate_id),
   FOREIGN KEY (mandate_id) REFERENCES people.mandate(id),
   FOREIGN KEY (merge_id) REFERENCES register.merge(id),
-  CHECK (state IN ('ended', 'to_review'))
+  CHECK (state IN ('ended', 'to_review', 'suspended'))
 );
 
 CREATE TABLE register.merge_undo (
@@ -2061,7 +2062,7 @@ CREATE TABLE register.value_choice (
   field text NOT NULL,
   value_id uuid,
   at timestamptz NOT NULL,
-  mandate_id uuid NOT NULL,
+  mandate_id uuid,
   PRIMARY KEY (id),
   FOREIGN KEY (actor_id) REFERENCES register.actor(id),
   FOREIGN KEY (mandate_id) REFERENCES people.mandate(id),
@@ -2073,7 +2074,7 @@ CREATE TRIGGER value_choice_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON re
 CREATE TABLE register.value_withdrawal (
   value_id uuid NOT NULL,
   at timestamptz NOT NULL,
-  mandate_id uuid NOT NULL,
+  mandate_id uuid,
   import_id uuid,
   CONSTRAINT value_withdrawn_once PRIMARY KEY (value_id),
   FOREIGN KEY (import_id) REFERENCES register.import(id) /* checked by statement */,

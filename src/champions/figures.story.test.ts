@@ -53,7 +53,7 @@ async function csv(world: World, path: string): Promise<Record<string, string>[]
 }
 
 /** The dashboard's total and the number of organisations that it covers. */
-async function total(world: World, code: string, year = '2025', query = '') {
+async function total(world: World, code: string, year = '2025', query = '?perimetre=annuaire') {
   const rows = await csv(world, `/acteurs/tableau.csv${query}`);
   const row = rows.find((one) => one['value_code'] === code && one['year'] === year);
   return row && [row['number'], row['known_for']];

@@ -17,13 +17,16 @@ import type { Basemap } from '#kit/http/basemap.ts';
 import { jobsOf } from '#kit/jobs/job-list.ts';
 import { usualVisitorWaitMs } from '#kit/jobs/slow-pages.ts';
 import { connectLive, type LiveConnection } from '#kit/live/relay.ts';
+import { hideTypedFigures } from '#label/dossier/figures/upgrade.actions.ts';
 import { type NetworkOrder, runNetworkOrder } from '#network/members/orders.actions.ts';
 import { createIdentityProvider } from '#people/oidc/provider.gateway.ts';
 import { countMail } from '#people/outbox/failures.queries.ts';
 import { appointAdministrator, endDemo, issuePersonalLinks } from '#people/sign-in/operator.actions.ts';
 import { runTokenOrder, type TokenOrder } from '#people/tokens/operator.actions.ts';
+import { suspendMergeAccess } from '#register/access/upgrade.actions.ts';
 import { foldStoredDistricts } from '#register/actors/districts.actions.ts';
 import { restoreKeptValues } from '#register/duplicates/upgrade.actions.ts';
+import { hideExposures } from '#register/exposures/upgrade.actions.ts';
 import { startBackups } from '#site/backups/runs.actions.ts';
 import { storeViews } from '#site/page-views/actions.ts';
 import { followTimeZone } from '#site/public.ts';
@@ -274,7 +277,13 @@ async function openPorts(
 /** What a start writes before the first request. A repair that fails is logged, and tried again at the next start. */
 async function settleData(ctx: Ctx, parts: AppParts, io: Io): Promise<void> {
   await settleDemo(ctx, parts, io);
-  for (const repair of [foldStoredDistricts, restoreKeptValues])
+  for (const repair of [
+    foldStoredDistricts,
+    restoreKeptValues,
+    hideExposures,
+    hideTypedFigures,
+    suspendMergeAccess,
+  ])
     await repair(ctx).catch((error: unknown) =>
       parts.log({ level: 'error', part: 'upgrade', error: String(error) }),
     );

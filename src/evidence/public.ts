@@ -69,9 +69,11 @@ export {
   allFigures,
   type CitedFigure,
   figuresOf,
+  figuresWithdrawnByUpgrade,
   findFigures,
   type IndicatorInLang,
   listIndicators,
+  upgradeAuthor,
 } from './figures/queries.ts';
 export { findPiece, type Piece, pieceStream, piecesBySubject, piecesOf } from './pieces/queries.ts';
 export { listSources, listSourceUses } from './sources/queries.ts';

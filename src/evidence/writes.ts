@@ -13,7 +13,12 @@ export {
   type CorrectionResult,
   correctRecord,
 } from './corrections/writes.ts';
-export { enterIndicator, enterOwnIndicator, withdrawFigureIfInForce } from './figures/writes.ts';
+export {
+  enterIndicator,
+  enterOwnIndicator,
+  publishFiguresAgain,
+  withdrawFigureIfInForce,
+} from './figures/writes.ts';
 export { addSource } from './sources/writes.ts';
 
 // Verbs lent to higher modules inside their own journalled transaction: each adds rows, none changes one.

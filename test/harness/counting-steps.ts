@@ -30,7 +30,7 @@ export async function enterOrganisations(lead: Visitor, organisations: Organisat
       { year, isHidden }: { year: number; isHidden?: boolean },
       value: number,
     ) => {
-      const fields = { date: String(year), value: String(value), confidential: isHidden ? 'yes' : '' };
+      const fields = { date: String(year), value: String(value), confidential: isHidden ? 'yes' : 'no' };
       assert.equal((await addFact(lead, name.toLowerCase(), type, fields)).status, 200);
     };
     for (const one of staff) if (one.isHidden) await add('headcount', one, one.low);

@@ -7,6 +7,7 @@ import { type Mail, MailError } from '#kit/context/mail.ts';
 import { refusalWords } from '#kit/imports/mail-refusals/messages.ts';
 import { appointAdministrator } from '#people/sign-in/operator.actions.ts';
 import { accessReviewPath } from '#register/access/merge.page.ts';
+import { suspendMergeAccess } from '#register/access/upgrade.actions.ts';
 import { personsPath, refusalsImportPath } from '#register/contacts/paths.rules.ts';
 import { mergeAccessWords } from '#register/duplicates/access.messages.ts';
 import { mergeActWords } from '#register/duplicates/merge.messages.ts';
@@ -64,7 +65,7 @@ async function deliver(world: World, unknown?: string): Promise<string[]> {
 }
 
 onPeople(
-  'a merge asks about each newcomer, whichever profile is kept, and an unasked one is reviewed',
+  'a merge asks about each newcomer, whichever profile is kept, and an upgrade suspends an unasked one',
   async (world) => {
     const { team, manager, slug, email: founder } = await companyWithManager(world, { name: 'Brelune' });
     const request = { name: 'Brelune Technologies', email: 'max@ailleurs.invalid' };
@@ -97,17 +98,28 @@ onPeople(
     page.shows(request.email);
     const { action, fields } = page.form(mergeActWords.mergeKeeping.fr('Brelune'));
     await team.post(action, { read: fields['read'], once: fields['once'], keep: slug });
+    assert.deepEqual(await access(), [true, false]);
+    await separateProfile(team, added);
+
+    const asked = (await team.get(page.path)).form(mergeActWords.mergeKeeping.fr('Brelune'));
+    const answers = Object.entries(asked.fields).map(([name, value]) => [
+      name,
+      value === 'remove' ? 'keep' : value,
+    ]);
+    await team.post(action, { ...Object.fromEntries(answers), keep: slug });
     assert.deepEqual(await access(), [true, true]);
     await storedMail(world, { to: founder, body: request.email });
-    (await team.get('/mon-espace')).shows(mergeAccessWords.reviewTitle);
-    const noted = await storedRow(world, 'register.merge_access');
     const migration = await readFile('migrations/1700-merge-access.sql', 'utf8');
-    const upgrade = /^select merge.id[^;]+/m.exec(migration)?.[0] ?? '';
-    assert.ok((await sqlOn<{ id: string }>(world, upgrade)).some((row) => row.id === noted['mandate_id']));
-    await team.send((await team.get(accessReviewPath)).form(mergeAccessWords.save), {
-      [`role-${noted['mandate_id']}`]: 'remove',
-    });
+    await sqlOn(world, /^insert into register.merge_access[^;]+/m.exec(migration)?.[0] ?? '');
+    await suspendMergeAccess(world.ctx);
     assert.deepEqual(await access(), [true, false]);
+    (await team.get('/mon-espace')).shows(mergeAccessWords.reviewTitle);
+    const noted = await storedRow(world, 'register.merge_access', { state: 'suspended' });
+    await team.send((await team.get(accessReviewPath)).form(mergeAccessWords.save), {
+      [`role-${noted['mandate_id']}`]: 'keep',
+    });
+    await suspendMergeAccess(world.ctx);
+    assert.deepEqual(await access(), [true, true]);
   },
 );
 

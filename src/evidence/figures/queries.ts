@@ -1,3 +1,4 @@
+import { sql } from 'kysely';
 import type { Lang } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -135,6 +136,24 @@ export async function findFigures(
   const read = await readFigures(ctx, { figureIds: figureIds.filter(isId) });
   const cited = read.flatMap(({ indicator, figures }) => figures.map((figure) => ({ indicator, figure })));
   return figureIds.flatMap((id) => cited.filter((one) => one.figure.id === id));
+}
+
+/** In `withdrawn_by`. */
+export const upgradeAuthor = 'system/upgrade';
+
+/** The figures of this organisation that an upgrade withdrew, and that nobody has published again. */
+export async function figuresWithdrawnByUpgrade(
+  ctx: Pick<Ctx, 'db'>,
+  ownerId: string,
+): Promise<CitedFigure[]> {
+  const { rows } = await sql<{ id: string }>`select f.id from evidence.figure_withdrawal as w
+    join evidence.figure as f on f.id = w.figure_id join evidence.indicator as i on i.id = f.indicator_id
+    where w.withdrawn_by = ${upgradeAuthor} and i.owner_id = ${ownerId}
+      and not exists (select from evidence.figure where replaces = f.id) order by f.id`.execute(ctx.db);
+  return findFigures(
+    ctx,
+    rows.map((row) => row.id),
+  );
 }
 
 /** An indicator with its values in force, and apart those corrected or withdrawn; null when nobody defined it. */

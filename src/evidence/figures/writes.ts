@@ -1,4 +1,6 @@
+import { sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
+import { newId } from '#kit/base/ids.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { IndicatorEntry } from '../core/forms.rules.ts';
 import { indicatorSlug, type Owner } from '../core/owner.rules.ts';
@@ -109,4 +111,17 @@ export async function withdrawFigureIfInForce(
     .values({ figure_id: figureId, reason, withdrawn_at: at, withdrawn_by: by })
     .onConflict((conflict) => conflict.doNothing())
     .execute();
+}
+
+/** Adds a copy of each of these withdrawn figures, in its place. */
+export async function publishFiguresAgain(
+  tx: Tx,
+  ids: readonly string[],
+  { at, by }: { at: Date; by: string },
+): Promise<void> {
+  for (const id of ids)
+    await sql`insert into evidence.figure select copy.* from evidence.figure as f, jsonb_populate_record(f,
+      ${JSON.stringify({ id: newId(at), replaces: id, added_at: at, added_by: by })}::jsonb) as copy where f.id = ${id}`.execute(
+      tx,
+    );
 }

@@ -134,6 +134,7 @@ export const kinds: Phrases = {
     'finished a review of published data',
   ],
   'exposures.hidden': ['a masqué des données publiées', 'hid published data'],
+  'exposures.published': ['a publié de nouveau des données masquées', 'published hidden data again'],
   'figures.made_confidential': ['a rendu des chiffres confidentiels', 'made figures confidential'],
   'figures.made_public': ['a rendu des chiffres publics', 'made figures public'],
   'findings.undone': ['a annulé une décision sur des suggestions', 'undid a decision on suggestions'],

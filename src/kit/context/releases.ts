@@ -5,21 +5,21 @@ import type { Ctx } from './ctx.ts';
 /** The number of each release's last migration. */
 const lastMigration = { '27228120': 730, b8768ae6: 980, dca61ab00: 1935, c2007be21: 2299 } as const;
 
+/** When this instance left that release, or an earlier one. Null on an instance that began later. */
+export function upgradedFrom(release: keyof typeof lastMigration): RawBuilder<Date | null> {
+  // One start gives all its migrations the same date.
+  return sql`nullif(
+    (select applied_at from totem.migration where left(name, 4)::int > ${lastMigration[release]} order by name limit 1),
+    (select applied_at from totem.migration order by name limit 1))`;
+}
+
 /** Whether this instance ran that release, or an earlier one, at that moment. Never true on an instance that began later. */
 export async function ranReleaseAt(
   { db }: Pick<Ctx, 'db'>,
   release: keyof typeof lastMigration,
   at: Date,
 ): Promise<boolean> {
-  // One start gives all its migrations the same date.
-  const { rows } = await sql`
-    select from (
-      select applied_at from totem.migration where left(name, 4)::int > ${lastMigration[release]} order by name limit 1
-    ) as upgrade
-    where applied_at > ${at} and applied_at <> (select applied_at from totem.migration order by name limit 1)`.execute(
-    db,
-  );
-  return rows.length > 0;
+  return (await sql`select where ${upgradedFrom(release)} > ${at}`.execute(db)).rows.length > 0;
 }
 
 /**

@@ -1,9 +1,12 @@
 import assert from 'node:assert/strict';
 import { allFigures, listSources } from '#evidence/public.ts';
 import { sampleFiles } from '#kit/files/sample-files.ts';
+import { exposureWords } from '#register/exposures/messages.ts';
+import { exposuresPath } from '#register/exposures/page.tsx';
 import { editWords } from '#reports/editing/messages.ts';
 import { settingsWords } from '#site/settings/messages.ts';
 import { inviteLetter, signLetter } from '../../../test/harness/letter-steps.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
 import { attachFile } from '../../../test/harness/piece-steps.ts';
 import { draftReport, reportCard } from '../../../test/harness/report-steps.ts';
 import { leadOfNewTerritory, setUpWith } from '../../../test/harness/site-steps.ts';
@@ -14,6 +17,7 @@ import { onEmpty, story } from '../../../test/harness/world.ts';
 import { findCandidature } from '../candidatures/queries.ts';
 import { commitmentWords } from '../commitments/messages.ts';
 import { dossierNavWords, dossierWords } from '../core/dossier.messages.ts';
+import { hideTypedFigures } from '../dossier/figures/upgrade.actions.ts';
 import { followUpWords } from '../follow-up/messages.ts';
 import { listingWords } from '../letters/listing.messages.ts';
 import { pledgeWords } from '../letters/pledge.messages.ts';
@@ -85,6 +89,40 @@ onEmpty(
     anna.sees(dossierWords.figureIsPrivate.fr);
   },
 );
+
+onEmpty('an upgrade moves into its private dossier a figure that release 0.3 published', async (world) => {
+  const lead = await leadOfNewTerritory(world, 'Armor');
+  const choice = `${await start(lead, { questions })}/dossier/chiffres/emplois`;
+  await lead.submit(
+    await lead.get('/chiffres/gestion/nouveau?indicateur=emplois'),
+    'Enregistrer le chiffre',
+    {
+      'Nom de l’indicateur': 'Emplois',
+      Définition: 'Salariés',
+      Unité: 'emplois',
+      Valeur: '731',
+      'Date du chiffre': '2025',
+      'Titre du document': 'Enquête',
+    },
+  );
+  const { id } = await storedRow(world, 'evidence.figure', {});
+  await lead.send((await lead.get(choice)).form(dossierWords.save), { figure: String(id) });
+  const published = async (): Promise<(number | null)[]> => {
+    await hideTypedFigures(world.ctx);
+    return (await allFigures(world.ctx)).flatMap((one) => one.figures.map(({ value }) => value));
+  };
+  assert.deepEqual(await published(), [731]);
+
+  await sqlOn(world, `update totem.migration set applied_at = '2099-01-01' where name > '0731'`);
+  assert.deepEqual(await published(), []);
+  (await world.visitor().get('/chiffres')).lacks('731');
+  const kept = await storedRow(world, 'label.counted_figure', {});
+  assert.equal((await lead.get(choice)).form(dossierWords.save).fields['figure'], kept['id']);
+  const task = await lead.get(exposuresPath);
+  assert.ok((await lead.get('/mon-espace')).body.includes(exposuresPath));
+  (await lead.send(task.form(exposureWords.publish), { items: [String(id)] })).shows(exposureWords.none);
+  assert.deepEqual(await published(), [731]);
+});
 
 onEmpty(
   'a team edits its questions, records the submission and the decision, and tracks its commitments',

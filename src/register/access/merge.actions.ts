@@ -10,7 +10,7 @@ import { readOnly, type Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { endRolesIn } from '#people/writes.ts';
+import { endRolesIn, grantCompanyRoles } from '#people/writes.ts';
 import { tellManagers } from '../companies/access.writes.ts';
 import { companiesById } from '../companies/company.queries.ts';
 import { readPeople } from '../companies/people.queries.ts';
@@ -75,7 +75,7 @@ export function settleMergeAccess({ ctx, site }: Visit, answers: AccessAnswers):
 export async function reviewMergeAccess(
   ctx: Ctx,
   answers: ReadonlyMap<string, string | undefined>,
-  once: string,
+  { once, grantedBy }: { readonly once: string; readonly grantedBy: string },
 ): Promise<Result<unknown, Repeated>> {
   if (answers.size === 0) return ok(null);
   return runAction<JournalEvent[], never>(ctx, {
@@ -85,15 +85,21 @@ export async function reviewMergeAccess(
     work: async (tx) => {
       const reader = { ...ctx, db: readOnly(tx) };
       const ended: JournalEvent[] = [];
-      for (const { mandateId, actorId, email } of await readUnreviewedAccess(reader)) {
+      for (const { mandateId, actorId, profileId, from, name, email, role } of await readUnreviewedAccess(
+        reader,
+      )) {
         const answer = answers.get(mandateId);
         if (answer !== 'keep' && answer !== 'remove') continue;
-        await sql`delete from register.merge_access where mandate_id = ${mandateId} and state = 'to_review'`.execute(
+        await sql`delete from register.merge_access where mandate_id = ${mandateId} and state = 'suspended'`.execute(
           tx,
         );
-        if (answer === 'keep') continue;
         const company = found((await companiesById(reader, [actorId]))[0]);
         await lockCompany(tx, company);
+        if (answer === 'keep') {
+          const grant = { companyId: profileId, companyName: from, name: name ?? email, email, role };
+          await grantCompanyRoles(tx, [grant], { at: ctx.now(), grantedBy });
+          continue;
+        }
         const person = (await readPeople(reader, [company]))
           .get(company.id)
           ?.find((one) => one.email === email);

@@ -44,8 +44,11 @@ export const accessReviewForm: ActScreens = fieldScreens({
       button: w.save,
     };
   },
-  act: ({ ctx }, rows, { values, once }) =>
-    reviewMergeAccess(ctx, new Map(rows.map((row, rank) => [row.mandateId, values.answers[rank]])), once),
+  act: ({ ctx, viewer }, rows, { values, once }) =>
+    reviewMergeAccess(ctx, new Map(rows.map((row, rank) => [row.mandateId, values.answers[rank]])), {
+      once,
+      grantedBy: found(viewer.acting).id,
+    }),
   refusals: {},
   next: () => accessReviewPath,
 });

@@ -174,7 +174,7 @@ function actorRows(rows: readonly ActorColumns[]): RawBuilder<unknown> {
 export async function withdrawValues(
   tx: Tx,
   valueIds: readonly string[],
-  mandateId: string,
+  mandateId: string | null,
   at: Date,
 ): Promise<{ readonly id: string; readonly actorId: string }[]> {
   if (valueIds.length === 0) return [];
@@ -220,7 +220,7 @@ export interface NewFact {
 }
 
 export interface FactsOrigin {
-  readonly mandateId: string;
+  readonly mandateId: string | null;
   readonly at: Date;
   /** Whether each is shown even where the rule of values would show another one, or by the rule alone; `pinned`: even against later imports. */
   readonly shown: 'chosen' | 'by rule' | 'pinned';
@@ -318,11 +318,16 @@ async function chooseAgainstRule(
 
 type Choice = Pick<NewFact, 'id' | 'actorId' | 'field'>;
 
-async function storeChoices(tx: Tx, chosen: readonly Choice[], mandateId: string, at: Date): Promise<void> {
+async function storeChoices(
+  tx: Tx,
+  chosen: readonly Choice[],
+  mandateId: string | null,
+  at: Date,
+): Promise<void> {
   if (chosen.length > 0) await write(tx, choicesInsert(chosen, mandateId, at), chosen);
 }
 
-function choicesInsert(chosen: readonly Choice[], mandateId: string, at: Date): RawBuilder<unknown> {
+function choicesInsert(chosen: readonly Choice[], mandateId: string | null, at: Date): RawBuilder<unknown> {
   const rows = chosen.map(({ id, actorId, field }) => ({
     id: newId(at),
     actor_id: actorId,

@@ -100,7 +100,10 @@ onPeople('members elsewhere stay listed, and are neither counted nor featured', 
       ['not_company', 'Trois Cimes'],
     ],
   );
-  assert.match((await visitor.get('/acteurs/tableau.csv')).body, /,10833,/);
+  const file = async (query: string): Promise<string> =>
+    (await visitor.get(`/acteurs/tableau.csv${query}`)).body;
+  assert.match(await file('?perimetre=annuaire'), /,10833,/);
+  assert.equal(await file(''), await file('?perimetre=territoire'));
 });
 
 onPeople('a report is not compared with one that counted another perimeter', async (world) => {

@@ -104,7 +104,9 @@ test('a perimeter is read from its address and narrows the filters; what is apar
     filters: { ...everyActor, commune: ['38185', '38229'] },
     count: 2,
   };
-  assert.deepEqual(within(everyActor, perimeter)?.commune, ['38185', '38229']);
-  assert.deepEqual(within({ ...everyActor, commune: ['38229', '38563'] }, perimeter)?.commune, ['38229']);
-  assert.equal(within({ ...everyActor, commune: ['38563'] }, perimeter), null);
+  assert.deepEqual(within(everyActor, perimeter, new Map())?.commune, ['38185', '38229']);
+  assert.deepEqual(within({ ...everyActor, commune: ['38229', '38563'] }, perimeter, new Map())?.commune, [
+    '38229',
+  ]);
+  assert.equal(within({ ...everyActor, commune: ['38563'] }, perimeter, new Map()), null);
 });

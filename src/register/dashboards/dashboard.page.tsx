@@ -305,10 +305,8 @@ export async function drawDashboard(visit: Visit, filters: ActorFilters, href: H
   const { lang } = visit;
   const w = inLang(dashboardWords, lang);
   const today = civilDay(visit.ctx.now());
-  // The released file holds the whole directory unless it is given a perimeter, as the page's link does.
-  const token = visit.path.endsWith('.csv') ? '' : usualToken(filters);
   const [board, description, views] = await Promise.all([
-    readBoard(visit.ctx, visit.url.searchParams, filters, today, token),
+    readBoard(visit.ctx, visit.url.searchParams, filters, today, usualToken(filters)),
     keptDescription(visit.ctx),
     viewPerimeters(visit.ctx),
   ]);

@@ -7,6 +7,7 @@ import { type FigureTotal, latestTotal, noTotal, quoted } from '../figures/total
 import type { ActorFilters } from '../model/filters.rules.ts';
 import { isLocalOnly } from '../model/local-filter.rules.ts';
 import type { Extra } from '../model/pictures.rules.ts';
+import { centresFor } from '../places/centres.queries.ts';
 import { type DashboardNumbers, dashboardNumbers } from './numbers.queries.ts';
 import { findPerimeter, listPlaces, type Places } from './perimeters.queries.ts';
 import {
@@ -65,7 +66,7 @@ export async function readBoard(
   const token = params.get('perimetre') ?? (isLocalOnly(asked) ? territoryToken : defaultToken);
   const found = token.startsWith('vue-') ? null : await findPerimeter(ctx, token, places);
   if (found === null) notices.push({ code: 'PERIMETER_UNKNOWN', text: shown(token), perimeter: null });
-  const narrowed = within(asked, found ?? places.register);
+  const narrowed = within(asked, found ?? places.register, await centresFor(ctx, asked.commune));
   if (narrowed === null) notices.push({ code: 'PERIMETER_APART', text: token, perimeter: found });
   const perimeter = narrowed === null ? places.register : (found ?? places.register);
   const filters = narrowed ?? asked;

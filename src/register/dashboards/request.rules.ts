@@ -4,7 +4,7 @@ import { isCompanyKind } from '../figure-data/fact.rules.ts';
 import type { ActorFilters } from '../model/filters.rules.ts';
 import { localOnly } from '../model/local-filter.rules.ts';
 import type { Extra } from '../model/pictures.rules.ts';
-import { townsIn } from '../places/search-areas.rules.ts';
+import { type TownCentres, townsIn } from '../places/search-areas.rules.ts';
 
 /** What a dashboard looks at: everything, the territory, a group of communes, all those groups, one commune, or a view that the team kept. */
 export type PerimeterKind = 'register' | 'territory' | 'epcis' | 'epci' | 'commune' | 'view';
@@ -78,12 +78,18 @@ export function perimeterToken({ kind, key }: AskedPerimeter): string {
  * The filters of an address within a perimeter: its communes narrow those asked; null when none is left, because a list without a
  * commune is every commune.
  */
-export function within(filters: ActorFilters, perimeter: Perimeter): ActorFilters | null {
+export function within(
+  filters: ActorFilters,
+  perimeter: Perimeter,
+  centres: TownCentres,
+): ActorFilters | null {
   if (perimeter.kind === 'territory') return localOnly(filters);
   const { commune } = perimeter.filters;
   if (commune.length === 0) return filters;
   const kept =
-    filters.commune.length === 0 ? commune : filters.commune.flatMap((value) => townsIn(value, commune));
+    filters.commune.length === 0
+      ? commune
+      : filters.commune.flatMap((value) => townsIn(value, commune, centres));
   return kept.length === 0 ? null : { ...filters, commune: kept };
 }
 

@@ -27,7 +27,7 @@ import { memberBadges } from '../memberships/queries.ts';
 import { filtersSaid, namesIn } from '../model/facet-label.rules.ts';
 import { type ActorRequest, addressOf, countFilters, withoutValues } from '../model/filters.rules.ts';
 import { addressWith } from '../model/pictures.rules.ts';
-import { searchDirectory } from '../search/directory-search.queries.ts';
+import { type DirectorySearch, searchDirectory } from '../search/directory-search.queries.ts';
 import { asWordsOnly } from '../search/filter-words.rules.ts';
 import { EmptyList, FacetForm, FiltersOn, ListNotices } from '../search/filters.component.tsx';
 import { readCurrentFilters } from '../search/filters.queries.ts';
@@ -52,12 +52,12 @@ async function readDirectory(
   findCohorts: FindCohorts,
 ): Promise<Shown & { finder: VNode; isPartialOnly: boolean }> {
   const asked = await readCurrentFilters(visit.ctx, visit.url.searchParams);
-  const { list, partial, request: read } = await searchDirectory(visit.ctx, asked.request);
+  const { list, partial, undecided, request: read } = await searchDirectory(visit.ctx, asked.request);
   const { ignored } = list.counts;
   const filters = withoutValues(read.filters, ignored);
   const request = { ...read, filters, page: list.page };
   const typed = { ...asked.request, filters: withoutValues(asked.request.filters, ignored) };
-  const slugs = [...list.actors, ...(partial?.actors ?? [])].map((one) => one.slug);
+  const slugs = [list, partial, undecided].flatMap((cards) => cards?.actors ?? []).map((one) => one.slug);
   const logos = await actorLogos(visit.ctx, slugs);
   const badges = await memberBadges(visit.ctx, slugs);
   const marks = await readCardMarks(visit.ctx, slugs, findCohorts);
@@ -80,6 +80,7 @@ async function readDirectory(
           list={list}
           typed={typed}
           partial={partial}
+          undecided={undecided}
           logos={logos}
           badges={badges}
           marks={marks}
@@ -205,6 +206,7 @@ type ResultsProps = Shown & {
   /** Before filters were read in its words. */
   typed: ActorRequest;
   partial: ActorCards | null;
+  undecided: DirectorySearch['undecided'];
   logos: ReadonlyMap<string, StoredLogo>;
   marks: CardMarks;
   badges: ReadonlyMap<string, number>;
@@ -232,6 +234,31 @@ function Cards({ visit, typed, logos, badges, marks, cards }: ResultsProps & { c
         />
       ))}
     </ul>
+  );
+}
+
+function Undecided(props: ResultsProps): VNode | null {
+  const { visit, undecided } = props;
+  if (!undecided) return null;
+  const w = inLang(matchWords, visit.lang);
+  return (
+    <section class="stack partial-matches" aria-labelledby="undecided">
+      <div>
+        <h2 id="undecided">{w.undecided}</h2>
+        <p class="muted">{w.undecidedHint}</p>
+      </div>
+      <Cards {...props} cards={undecided} />
+      {undecided.pages > 1 && (
+        <p>
+          <a
+            href={visit.href(addressOf(visit.path, { filters: undecided.filters }))}
+            target={targetInPlace(visit.path)}
+          >
+            {w.allUndecided(formatNumber(undecided.counts.total, visit.lang))}
+          </a>
+        </p>
+      )}
+    </section>
   );
 }
 
@@ -316,6 +343,7 @@ function Results(props: ResultsProps) {
       {visit.ctx.territory && visit.path !== directoryFrame && (
         <FollowLinks visit={visit} filters={appliedFilters(request.filters, counts.own)} />
       )}
+      <Undecided {...props} />
       {partial && (
         <PartialMatches lang={lang}>
           <Cards {...props} cards={partial} />

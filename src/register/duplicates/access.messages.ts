@@ -29,8 +29,8 @@ export const mergeAccessWords = {
   managers: { fr: 'chaque responsable de l’organisation', en: 'each of the organisation’s managers' },
   reviewTitle: { fr: 'Vérifier les accès obtenus par une fusion', en: 'Check access gained through a merge' },
   reviewLead: {
-    fr: 'Une fusion a ouvert à ces personnes l’espace d’une autre organisation, sans que la question vous soit posée. Si l’une n’en fait pas partie, vérifiez aussi les chiffres publiés et les personnes qu’elle a invitées.',
-    en: 'A merge gave these people another organisation’s pages, and you were not asked. If one does not belong there, also check the published figures and the people they invited.',
+    fr: 'Une fusion avait ouvert à ces personnes l’espace d’une autre organisation, sans que la question vous soit posée. La mise à jour a suspendu leur accès : répondez oui pour le leur rendre. Si l’une n’en fait pas partie, vérifiez aussi les chiffres publiés et les personnes qu’elle a invitées.',
+    en: 'A merge gave these people another organisation’s pages, and you were not asked. The upgrade suspended their access: answer yes to give it back. If one does not belong there, also check the published figures and the people they invited.',
   },
   later: { fr: 'Décider plus tard', en: 'Decide later' },
   nothingToReview: { fr: 'Aucun accès à vérifier.', en: 'There is no access to check.' },

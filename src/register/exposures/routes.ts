@@ -1,7 +1,7 @@
 import type { Route } from '#kit/http/route.ts';
 import { form, those } from '#kit/http/route-line.ts';
 import { registerPermissions } from '../core/permissions.ts';
-import { exposuresForm, exposuresPath } from './page.ts';
+import { exposuresForm, exposuresPath } from './page.tsx';
 
 export const exposureRoutes: readonly Route[] = form(
   exposuresPath,

@@ -19,9 +19,9 @@ import { communeContent } from './parse.rules.ts';
 import { actorFields, type FieldEdit, storedActors } from './queries.ts';
 import { storeVisibility } from './visibility.actions.ts';
 
-export interface FieldAuthor {
-  /** The mandate: `viewer.acting`. */
-  readonly acting: { readonly id: string; readonly organisationName: string };
+export interface FieldAuthor<MandateId = string> {
+  /** The mandate: `viewer.acting`. The upgrade has none. */
+  readonly acting: { readonly id: MandateId; readonly organisationName: string };
   readonly at: Date;
   /** Without one, the source is the team's own entry on that day. */
   readonly source?: ImportSource;
@@ -41,7 +41,7 @@ export async function writeFields(
   tx: Tx,
   { territory }: Pick<Reader, 'territory'>,
   edits: readonly FieldEdit[],
-  author: FieldAuthor,
+  author: FieldAuthor<string | null>,
 ): Promise<FieldChange[]> {
   if (edits.length === 0) return [];
   await holdValues(tx);
@@ -73,7 +73,7 @@ export async function writeChanges(
   tx: Tx,
   { territory }: Pick<Reader, 'territory'>,
   changes: readonly FieldEdit[],
-  author: FieldAuthor,
+  author: FieldAuthor<string | null>,
 ): Promise<void> {
   await writeShipped(
     tx,
@@ -98,7 +98,7 @@ async function writeShipped(
   tx: Tx,
   reader: Reader,
   edits: readonly FieldEdit[],
-  { acting, at, source: cited }: FieldAuthor,
+  { acting, at, source: cited }: FieldAuthor<string | null>,
 ): Promise<void> {
   if (edits.length === 0) return;
   const source = cited ?? teamSource(acting.organisationName, civilDay(at));
@@ -138,7 +138,7 @@ async function writeShipped(
 export async function writeOwnValues(
   tx: Tx,
   edits: readonly FieldEdit[],
-  { acting, at }: FieldAuthor,
+  { acting, at }: FieldAuthor<string | null>,
 ): Promise<void> {
   if (edits.length === 0) return;
   const rows = JSON.stringify(

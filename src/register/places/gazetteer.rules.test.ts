@@ -7,6 +7,7 @@ import { type Position, readContours } from './contours.rules.ts';
 import { communePoint } from './gazetteer.rules.ts';
 import { boundsOf, isWithin, kilometresBetween, padded } from './geometry.rules.ts';
 import { areaOf, mainland, outlinesOf } from './outlines.rules.ts';
+import { townsIn } from './search-areas.rules.ts';
 
 const communes = [...frenchCommunes().byCode.values()];
 
@@ -79,6 +80,17 @@ shared('communes-38-isere_2018', (text, say) => {
       `${errors.length} ${approximate ? 'approximate' : 'from GeoNames'}: median ${half.toFixed(1)} km, 95% ${most.toFixed(1)} km`,
     );
     assert.ok(half < median && most < worst);
+  }
+  const real = new Map(read.value.places.map(({ code, centre }) => [code, centre]));
+  const codes = [...real.keys()];
+  for (const [code, centre] of real) {
+    const [near, maybe] = ['near', 'maybe'].map((kind) => townsIn(`${kind}-${code}`, codes, new Map()));
+    for (const [town, other] of real) {
+      const distance = kilometresBetween(centre, other);
+      if (communePoint(town)?.approximate && town !== code) assert.ok(!near?.includes(town), town);
+      if (distance < 15 && [code, town].some((one) => communePoint(one)?.approximate) && town !== code)
+        assert.ok(maybe?.includes(town), `${code} ${town}`);
+    }
   }
 });
 

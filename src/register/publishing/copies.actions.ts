@@ -4,8 +4,9 @@ import type { Tx } from '#kit/db/database.ts';
 import { kindOf } from '../figure-data/figures.queries.ts';
 import { storeFigureVisibility } from './visibility.actions.ts';
 
-export interface Author {
-  readonly mandateId: string;
+export interface Author<MandateId = string> {
+  /** The upgrade has none. */
+  readonly mandateId: MandateId;
   readonly at: Date;
 }
 
@@ -27,13 +28,17 @@ function rowsOf(copies: readonly Copy[]): RawBuilder<unknown> {
 
 const originColumns = sql`note, source_id, import_id, mandate_id, entered_at`;
 
-function originValues({ mandateId, at }: Author): RawBuilder<unknown> {
+function originValues({ mandateId, at }: Author<string | null>): RawBuilder<unknown> {
   return sql`case when one."dropsNote" is not true then f.note end, coalesce(one."sourceId", f.source_id),
     case when one.replaces then f.import_id end, ${mandateId}::uuid, ${at}::timestamptz`;
 }
 
 /** Violates `company_fact_withdrawn_once` if a replaced fact is withdrawn already. */
-export async function copyFacts(tx: Tx, copies: readonly Copy[], author: Author): Promise<void> {
+export async function copyFacts(
+  tx: Tx,
+  copies: readonly Copy[],
+  author: Author<string | null>,
+): Promise<void> {
   if (copies.length === 0) return;
   const rows = rowsOf(copies);
   const kept = sql`actor_id, type, date, until, cents, currency, euro_cents, number, country, city, separate, mark, read_on`;

@@ -72,7 +72,11 @@ export async function decideNew(
 }
 
 /** Hides those that are public. The others stay with the side that hid them, and can no longer be published without this one. */
-export async function hideFigures(tx: Tx, hidings: readonly Hiding[], author: Author): Promise<void> {
+export async function hideFigures(
+  tx: Tx,
+  hidings: readonly Hiding[],
+  author: Author<string | null>,
+): Promise<void> {
   const copies: Copy[] = [];
   const figureIds: string[] = [];
   const decided: Decided[] = [];

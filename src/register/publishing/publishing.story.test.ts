@@ -24,7 +24,8 @@ import { storedRow } from '../../../test/harness/stored.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { exposureRefusals, exposureWords } from '../exposures/messages.ts';
-import { exposuresPath } from '../exposures/page.ts';
+import { exposuresPath } from '../exposures/page.tsx';
+import { hideExposures } from '../exposures/upgrade.actions.ts';
 import { confidentialYears } from '../fields/confidential-answers.queries.ts';
 import { needWords } from '../needs/messages.ts';
 import { ownPageWords } from '../own-page/messages.ts';
@@ -174,7 +175,7 @@ onPeople('a merge, a separation and an undo leave hidden what was hidden', async
   assert.deepEqual(await published(world), ['731001', '731002']);
 });
 
-onPeople('the team hides some of what an upgrade marked, and closes the task', async (world) => {
+onPeople('the team publishes some of what an upgrade hid, and closes the task', async (world) => {
   const { team, slug } = (await twoCompanies(world)).a;
   await addFact(team, slug, 'valuation', { date: '2024', value: '731001' });
   await addFact(team, slug, 'valuation', { date: '2025', value: '731002' });
@@ -184,11 +185,14 @@ onPeople('the team hides some of what an upgrade marked, and closes the task', a
     `insert into register.hidden_item (id, actor_id, kind, side, exposed_by)
     select id, actor_id, 'figure', 'team', 'company' from register.company_fact`,
   );
-  const { id } = await storedRow(world, 'register.company_fact', { date: '2024' });
-  const refused = await team.send((await team.get(exposuresPath)).form(exposureWords.hide));
+  await hideExposures(world.ctx);
+  assert.deepEqual(await published(world), []);
+  const { id } = await storedRow(world, 'register.company_fact', { date: '2025', confidential: true });
+  const refused = await team.send((await team.get(exposuresPath)).form(exposureWords.publish));
   assert.deepEqual(refused.refusals(exposureRefusals), { items: 'NONE_TICKED' });
-  const rest = await team.send(refused.form(exposureWords.hide), { items: [String(id)] });
+  const rest = await team.send(refused.form(exposureWords.publish), { items: [String(id)] });
   (await team.send(rest.form(exposureWords.close))).shows(exposureWords.none);
+  await hideExposures(world.ctx);
   assert.deepEqual(await published(world), ['731002']);
 });
 

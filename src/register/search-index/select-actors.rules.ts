@@ -10,7 +10,7 @@ import {
   withoutValues,
 } from '../model/filters.rules.ts';
 import { isOwnSector } from '../model/subdomain.rules.ts';
-import { areaName, townsIn } from '../places/search-areas.rules.ts';
+import { areaName, type TownCentres, townsIn } from '../places/search-areas.rules.ts';
 import { addDoc, countDocs, type DocSet, eachDoc, intersectCounted, someDoc } from './doc-set.rules.ts';
 import { allPass, type CellCounts, countCells } from './facets.rules.ts';
 import { type DocGroup, type Found, findDocuments } from './find-documents.rules.ts';
@@ -190,6 +190,8 @@ export interface Selection {
   readonly ignored: readonly FacetAsked[];
   /** What a town or a field of the territory’s own is called; null for one that does not stand. */
   readonly nameOf: FacetNames;
+  /** The listed towns that a value of the town filter stands for. */
+  townsOf(value: string): string[];
   /** The database’s numbers of those at these places of the list, in its order. */
   ranks(sort: ActorSort, links: LinkCounts, from: number, limit: number): number[];
   /** The best partial matches that pass the filters. With `shown`, the matches that are not in it come first. */
@@ -209,6 +211,7 @@ export function selectActors(
   own: ReadonlyMap<string, Said>,
   only: RankSet | null = null,
   notes: SearchIndex | null = null,
+  centres: TownCentres = new Map(),
 ): Selection {
   const known = wholeRegister(index);
   const exists: Partial<Record<Facet, (value: string) => boolean>> = {
@@ -229,9 +232,8 @@ export function selectActors(
   const found = only === null ? matched : keepOnly(index, matched, only);
   const { turn } = index.pool;
   // An area stays among the values, so that one without any listed town finds nobody.
-  const commune = heard.commune.flatMap((value) =>
-    areaName(value) ? [value, ...townsIn(value, [...known.counts.facets.commune.keys()])] : value,
-  );
+  const townsOf = (area: string): string[] => townsIn(area, [...known.counts.facets.commune.keys()], centres);
+  const commune = heard.commune.flatMap((value) => (areaName(value) ? [value, ...townsOf(value)] : value));
   const passing = index.cells.passing({ ...heard, commune });
   const heldStill = (): void => {
     if (index.pool.turn !== turn) throw new Error('Impossible: a list read after another search');
@@ -250,6 +252,7 @@ export function selectActors(
     },
     match: found?.match ?? 'exact',
     ignored,
+    townsOf,
     nameOf: (facet, value) => {
       if (facet === 'domain') return own.get(value) ?? null;
       const town = facet === 'commune' ? index.cells.townOf(value) : null;

@@ -6,6 +6,7 @@ import { facetNames } from '../actors/subdomains.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { domains, nameOf } from '../core/vocabulary.rules.ts';
 import { type ActorFilters, type ActorRequest, everyActor } from '../model/filters.rules.ts';
+import { undecidedAreas } from '../places/search-areas.rules.ts';
 import { searchIndex } from '../search-index/queries.ts';
 import { selectActors } from '../search-index/select-actors.rules.ts';
 import {
@@ -76,6 +77,9 @@ async function partialRanks(ctx: Reader, asked: ActorFilters, read: ActorFilters
   const inside = selection.partialRanks();
   if (!read) return inside;
   const shown = new Set([...selection.ranks('name', new Map(), 0, selection.total), ...inside]);
+  const commune = undecidedAreas(read.commune);
+  const undecided = commune.length > 0 ? await matchedActors(ctx, { ...read, commune }) : null;
+  for (const rank of undecided?.ranks('name', new Map(), 0, undecided.total) ?? []) shown.add(rank);
   return [...inside, ...(await matchedActors(ctx, asked)).partialRanks(shown)];
 }
 
@@ -85,6 +89,8 @@ export interface DirectorySearch {
   readonly list: ActorList;
   /** On the last page only. */
   readonly partial: ActorCards | null;
+  /** Those that may be within a distance of the filters, with the filters that list them all. On the last page only. */
+  readonly undecided: (ActorList & { readonly filters: ActorFilters }) | null;
 }
 
 export async function searchDirectory(ctx: Reader, asked: ActorRequest): Promise<DirectorySearch> {
@@ -94,9 +100,13 @@ export async function searchDirectory(ctx: Reader, asked: ActorRequest): Promise
   const list = await listActors(ctx, request);
   const isEnd = asked.filters.q !== '' && list.page === list.pages;
   const ranks = isEnd ? await partialRanks(ctx, asked.filters, read) : [];
+  const filters = { ...request.filters, commune: undecidedAreas(request.filters.commune) };
+  const isAsked = filters.commune.length > 0 && list.page === list.pages;
+  const undecided = isAsked ? await listActors(ctx, { ...request, filters, page: 1 }) : null;
   return {
     request,
     list,
+    undecided: undecided?.counts.total ? { ...undecided, filters } : null,
     partial: ranks.length === 0 ? null : await cardsOf(ctx, ranks, await facetNames(ctx)),
   };
 }

@@ -12,7 +12,7 @@ import {
 } from '../model/filters.rules.ts';
 import type { OwnFacet } from '../model/own-filters.rules.ts';
 import { isOwnSector } from '../model/subdomain.rules.ts';
-import { townsIn } from '../places/search-areas.rules.ts';
+import { centresFor } from '../places/centres.queries.ts';
 import { needsIndex } from '../search-index/needs.queries.ts';
 import { searchIndex } from '../search-index/queries.ts';
 import { type Selection, selectActors } from '../search-index/select-actors.rules.ts';
@@ -52,8 +52,9 @@ export async function matchedActors(
   const only = amongRanks ? new Set(amongRanks.filter((rank) => passing?.has(rank) ?? true)) : passing;
   const current = await withCurrentSectors(ctx, filters);
   const needs = filters.q === '' ? null : await needsIndex(ctx);
+  const centres = await centresFor(ctx, filters.commune);
   const { index, ownFields } = await searchIndex(ctx);
-  return selectActors(index, current, ownFields, only, needs);
+  return selectActors(index, current, ownFields, only, needs, centres);
 }
 
 /** One value of a facet, and how many actors it would show with the search and the other facets as they are. */
@@ -94,7 +95,7 @@ export function countOwnFacets(ctx: Reader, { own = [], ...others }: ActorFilter
 
 /** The counts of a selection as the pages show them. */
 export function readCounts(
-  { counts, match, ignored, nameOf }: Selection,
+  { counts, match, ignored, nameOf, townsOf }: Selection,
   filters: ActorFilters,
   own: readonly OwnFacet[],
 ): ActorCounts {
@@ -117,10 +118,7 @@ export function readCounts(
           : nameOf(facet, value),
       count:
         found.get(value) ??
-        townsIn(value, facet === 'commune' ? [...found.keys()] : []).reduce(
-          (sum, town) => sum + (found.get(town) ?? 0),
-          0,
-        ),
+        (facet === 'commune' ? townsOf(value) : []).reduce((sum, town) => sum + (found.get(town) ?? 0), 0),
     }));
   };
   return {

@@ -38,6 +38,15 @@ export const matchWords = {
     fr: 'Ils répondent à une partie de la recherche, ou à un sujet voisin. Ils ne sont pas comptés.',
     en: 'These match part of your search, or a related subject. They are not counted.',
   },
+  undecided: { fr: 'Distance non connue', en: 'Distance not known' },
+  undecidedHint: {
+    fr: 'Ces organisations sont peut-être à proximité, mais la position de leur commune, ou de celle que vous cherchez, est approximative. Elles ne sont pas comptées.',
+    en: 'These organisations may be nearby, but the position of their town, or of the one you searched for, is approximate. They are not counted.',
+  },
+  allUndecided: {
+    fr: (count: string) => `Voir les ${count} organisations`,
+    en: (count: string) => `See all ${count} organisations`,
+  },
   place: { fr: 'Lieu', en: 'Place' },
   partialCount: {
     fr: (count: number) => (count < 2 ? `${count} résultat partiel` : `${count} résultats partiels`),

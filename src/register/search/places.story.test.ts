@@ -4,6 +4,7 @@ import { caseBytes } from '../../../test/harness/cases.ts';
 import { checkColumns, confirmImport, sendOwnFile } from '../../../test/harness/import-steps.ts';
 import { save } from '../../../test/harness/table-steps.ts';
 import { onPeople } from '../../../test/harness/world.ts';
+import { settingsWords } from '../core/settings.messages.ts';
 import { matchWords } from './messages.ts';
 
 const searches: readonly (readonly [query: string, full: string, place?: string])[] = [
@@ -49,3 +50,34 @@ onPeople('a search tells phrases from stray words, and reads places wider than a
   assert.match(partial.querySelector('.filters-on')?.text ?? '', /Isère/);
   assert.match(partial.querySelector('[data-announced]')?.text ?? '', /[1-9].*Isère/);
 });
+
+onPeople(
+  'a distance is measured only from a known position, and the others are listed apart',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const towns = ['Meylan', 'Corrençon-en-Vercors', 'Sarcenas', 'Lyon'];
+    for (const commune of towns)
+      await save(lead, [null, { name: `Atelier ${commune}`, kind: 'PME', commune }]);
+    const visitor = world.visitor();
+    const found = async (): Promise<string[][]> => {
+      const { root } = await visitor.get('/acteurs?commune=near-38185');
+      const apart = root.querySelectorAll('[aria-labelledby=undecided] .card-title').map((one) => one.text);
+      return [await listedNames(visitor, '/acteurs.json?commune=near-38185'), apart];
+    };
+    assert.deepEqual(await found(), [
+      ['Atelier Meylan'],
+      ['Atelier Corrençon-en-Vercors', 'Atelier Sarcenas'],
+    ]);
+
+    const points = { '38129': [5.52, 45.01], '38472': [5.76, 45.28] };
+    const features = Object.entries(points).map(([code, coordinates]) => ({
+      type: 'Feature',
+      properties: { code },
+      geometry: { type: 'Point', coordinates },
+    }));
+    const files = new File([JSON.stringify({ type: 'FeatureCollection', features })], 'points.geojson');
+    const form = (await lead.get('/territoire/contours')).form(settingsWords.importContours);
+    (await lead.send(form, { files, source: 'IGN' })).withStatus(200);
+    assert.deepEqual(await found(), [['Atelier Meylan', 'Atelier Sarcenas'], []]);
+  },
+);

@@ -93,7 +93,7 @@ async function restoreMergeAccess(
     select a.id as "companyId", a.name as "companyName", p.name, p.email, m.role
     from undone join people.mandate as m on m.id = undone.mandate_id
     join people.person as p on p.id = m.person_id join register.actor as a on a.id = m.organisation_id
-    where undone.state = 'ended' and a.survivor_id is null
+    where undone.state in ('ended', 'suspended') and a.survivor_id is null
       and exists (select from register.contact where actor_id = a.id and email = p.email and deleted_at is null)`.execute(
     tx,
   );

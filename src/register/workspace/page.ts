@@ -37,7 +37,7 @@ import { downloadWords } from '../download/messages.ts';
 import { mergeAccessWords } from '../duplicates/access.messages.ts';
 import { editWords } from '../editing/messages.ts';
 import { exposureWords } from '../exposures/messages.ts';
-import { exposuresPath } from '../exposures/page.ts';
+import { exposuresPath } from '../exposures/page.tsx';
 import { countExposures } from '../exposures/queries.ts';
 import { followUpRows } from '../follow-ups/home.page.tsx';
 import { inboxPath } from '../inbox/decision.rules.ts';
