@@ -26,6 +26,8 @@ import {
 } from '../../../test/harness/support-steps.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
+import { findCandidature } from '../candidatures/queries.ts';
+import { readFiling } from '../filing/queries.ts';
 import { copyWords } from '../letters/copies/messages.ts';
 import { deadlineWords } from '../letters/deadline/messages.ts';
 import { fileWords } from '../letters/files/messages.ts';
@@ -135,6 +137,12 @@ onPeople(
     await signPledge(visitor, await visitor.get(link), { ...signer, ...pledge });
     const list = await uploadLetter(lead, dossier, 'Estival SAS', { ...pledge, email, listed: true });
     (await lead.get(`${dossier}/externe/depot`)).shows(pairWords.warning);
+    const candidature = await findCandidature(world.ctx, dossier.split('/').at(-1));
+    const { toFreeze } = await readFiling(world.ctx, candidature);
+    assert.deepEqual(
+      toFreeze.letters.map((one) => one.structure),
+      ['Estival'],
+    );
     const kept = await answerAllPairs(lead, list, 'second');
     kept.shows(filled(requestWords.received, 1), filled(requestWords.awaited, 1)).lacks(pairWords.title);
     const [{ candidature_id }] = await storedRows(world, 'label.letter');

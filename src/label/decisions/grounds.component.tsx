@@ -155,6 +155,7 @@ export function DecisionFacts({
       value: (
         <>
           {jury.meanOf(scoreText(score.mean, lang), scoreText(score.max, lang), score.reviews)}{' '}
+          {score.version && `${jury.ofVersion(score.version)} `}
           <AreaLink visit={visit} path={`/jury/${score.session}/resultats`}>
             {jury.title}
           </AreaLink>

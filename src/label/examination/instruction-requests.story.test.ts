@@ -9,7 +9,9 @@ import {
   rehearsalFile,
 } from '../../../test/harness/filed-candidature.ts';
 import { story } from '../../../test/harness/world.ts';
+import { awaitedWords } from '../candidatures/awaited-requests.messages.ts';
 import { findDeposit } from '../candidatures/deposits.queries.ts';
+import { dossierWords } from '../core/dossier.messages.ts';
 
 const exchanges = `${rehearsalFile}/dossier/echanges`;
 const candidature = exampleId('candidature/digital-grenoble-repetition');
@@ -39,6 +41,9 @@ story(
     const twice = await office.submit(refused, 'Envoyer la demande', { 'Message à l’équipe': 'Encore ?' });
     assert.equal(twice.root.querySelectorAll('article').length, 1, 'the same form sent twice asks once');
 
+    const question = (key: string) => lead.get(exchanges.replace('echanges', `questions/${key}`));
+    (await question('projet')).shows(awaitedWords.count.fr(1), 'Les axes ont changé depuis le vote');
+    (await question('masse-critique')).lacks(awaitedWords.count.fr(1));
     const asked = await lead.get(exchanges);
     assert.match(
       asked.text,
@@ -156,7 +161,12 @@ story(
     const authority = await world.enter('mandate/deciding-authority');
     const taken = await authority.submit(await authority.get(decided), 'Signer la décision');
     assert.match(taken.text, /Renvoi à l’équipe, avec recommandations/);
-    const early = await fileAgain(lead);
+    const dossier = exchanges.replace('/dossier/echanges', '');
+    for (const path of ['/dossier', '/dossier/verification', '/depot'])
+      (await lead.get(dossier + path))
+        .shows(awaitedWords.count.fr(2), 'Nommer un directeur')
+        .lacks(dossierWords.missingCount.fr(0));
+    const early = await lead.post(`${dossier}/depot`, { attests: 'yes' });
     assert.equal(early.status, 422);
     assert.match(early.text, /Répondez à chaque recommandation/);
     await lead.submit(await lead.get(exchanges), 'Répondre, Demande 1', {

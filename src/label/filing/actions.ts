@@ -27,6 +27,7 @@ import {
   depositHash,
   depositOf,
   draftFingerprint,
+  hasUnansweredRecommendation,
 } from '../model/deposit-content.rules.ts';
 import { documentVersion } from '../model/document-version.rules.ts';
 import type { Look } from '../model/rich-answer.rules.ts';
@@ -191,8 +192,7 @@ async function decide(
   if (door.kind !== 'open') refusals.push({ code: 'CALL_NOT_OPEN', door });
   if (!step.ok) refusals.push({ code: 'NOT_FROM_THIS_STATE' });
   if (missing.length > 0) refusals.push({ code: 'BLANK_WITHOUT_REASON', missing });
-  if (toFreeze.recommendations?.some((one) => one.how === null))
-    refusals.push({ code: 'RECOMMENDATION_UNANSWERED' });
+  if (hasUnansweredRecommendation(toFreeze)) refusals.push({ code: 'RECOMMENDATION_UNANSWERED' });
   if (input.attests !== 'yes') refusals.push({ code: 'ATTEST_REQUIRED' });
   if (input.seen !== draftFingerprint(toFreeze)) refusals.push({ code: 'DRAFT_CHANGED' });
   if (refusals.length > 0 || !step.ok) return refuse(...refusals);

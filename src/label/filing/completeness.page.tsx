@@ -3,6 +3,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { ownDossier } from '../candidatures/access.page.ts';
+import { AwaitedRequests, awaitedRequests } from '../candidatures/awaited-requests.component.tsx';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import { fileNow } from '../candidatures/progress.queries.ts';
 import { ExpectedLine } from '../candidatures/status.component.tsx';
@@ -48,6 +49,8 @@ export const showCompleteness: Screen = async (visit) => {
         : w.missingCount(missing.length);
   const file = candidature.isExternal ? null : await fileNow(ctx, candidature.slug);
   const unchanged = await unchangedVersion(ctx, candidature, read.toFreeze);
+  const requests = await awaitedRequests(visit, candidature);
+  const showsStatus = requests.length === 0 || !isReady;
   return page(visit, {
     title: w.checkTitle,
     ...dossierFrame(lang, candidature),
@@ -57,19 +60,24 @@ export const showCompleteness: Screen = async (visit) => {
         {file && candidature.standing !== 'historical' && (
           <ExpectedLine visit={visit} expected={file.expected} />
         )}
-        <Notice kind={isReady ? 'success' : 'warning'} text={status}>
-          {unchanged !== null && <p>{filingWords.unchanged[lang](unchanged)}</p>}
-          {missing.length === 0 && unchanged === null && visit.viewer.acting?.role !== 'territory_writer' && (
-            <p>
-              <a
-                class="button"
-                href={visit.href(`/candidatures/${slug}/${candidature.isExternal ? 'externe' : 'depot'}`)}
-              >
-                {w.goFile}
-              </a>
-            </p>
-          )}
-        </Notice>
+        <AwaitedRequests visit={visit} candidature={candidature} requests={requests} />
+        {showsStatus && (
+          <Notice kind={isReady ? 'success' : 'warning'} text={status}>
+            {unchanged !== null && <p>{filingWords.unchanged[lang](unchanged)}</p>}
+            {missing.length === 0 &&
+              unchanged === null &&
+              visit.viewer.acting?.role !== 'territory_writer' && (
+                <p>
+                  <a
+                    class="button"
+                    href={visit.href(`/candidatures/${slug}/${candidature.isExternal ? 'externe' : 'depot'}`)}
+                  >
+                    {w.goFile}
+                  </a>
+                </p>
+              )}
+          </Notice>
+        )}
         <MissingList visit={visit} slug={slug} missing={missing} />
         {votes}
         {fileWarnings}

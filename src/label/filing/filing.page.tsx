@@ -7,6 +7,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import type { CallDoor } from '../calls/opening-period.rules.ts';
 import { ownDossier } from '../candidatures/access.page.ts';
+import { AwaitedRequests, awaitedRequests } from '../candidatures/awaited-requests.component.tsx';
 import { listDeposits } from '../candidatures/deposits.queries.ts';
 import { toTeamAndOffice } from '../candidatures/mailed.component.ts';
 import { fileCrumbs } from '../candidatures/navigation.component.tsx';
@@ -20,7 +21,7 @@ import { FrozenGovernance } from '../dossier/governance/governance.component.tsx
 import { VersionLabelAndRules } from '../dossier/governance/label-request.component.tsx';
 import { missingFrom } from '../dossier/tasks.rules.ts';
 import { attachmentWarnings } from '../letters/files/attachments.component.tsx';
-import { draftFingerprint, frozenPart } from '../model/deposit-content.rules.ts';
+import { draftFingerprint, frozenPart, hasUnansweredRecommendation } from '../model/deposit-content.rules.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
 import { fileCandidature } from './actions.ts';
 import { FrozenAnswers, FrozenSupport } from './deposit-content.component.tsx';
@@ -88,16 +89,19 @@ export const showFiling: Screen = async (visit) => {
   const next = mayStillChange(candidature.state) && missing[0];
   const last = deposits.at(-1);
   const unchanged = await unchangedVersion(ctx, candidature, toFreeze);
+  const requests = await awaitedRequests(visit, candidature);
+  const showsMissing = requests.length === 0 || missing.length > 0;
   return page(visit, {
     title: last ? w.again : w.title,
     crumbs: fileCrumbs(lang, slug, candidature.title),
-    heading: { lead: <strong>{dossierWords.missingCount[lang](missing.length)}</strong> },
+    heading: { lead: showsMissing && <strong>{dossierWords.missingCount[lang](missing.length)}</strong> },
     actions: [
       next && { path: `/candidatures/${slug}${next.path}`, label: dossierWords.resume[lang], main: true },
     ],
     notice: unchanged !== null && { kind: 'info', text: w.unchanged(unchanged) },
     body: (
       <>
+        <AwaitedRequests visit={visit} candidature={candidature} requests={requests} />
         <MissingList visit={visit} slug={slug} missing={missing} />
         <OldFigures visit={visit} slug={slug} figures={await oldFigures(ctx, candidature)} />
         {await voteWarnings(visit, candidature)}
@@ -108,6 +112,7 @@ export const showFiling: Screen = async (visit) => {
           candidature={candidature}
           seen={draftFingerprint(toFreeze)}
           missing={missing.length}
+          isUnanswered={hasUnansweredRecommendation(toFreeze)}
           door={await filingDoor(ctx, candidature, ctx.now())}
         />
         <DepositList visit={visit} slug={slug} deposits={deposits} />
@@ -137,10 +142,11 @@ type FormProps = {
   readonly candidature: Candidature;
   readonly seen: string;
   readonly missing: number;
+  readonly isUnanswered: boolean;
   readonly door: CallDoor;
 };
 
-function FilingForm({ visit, candidature, seen, missing, door }: FormProps) {
+function FilingForm({ visit, candidature, seen, missing, isUnanswered, door }: FormProps) {
   const w = inLang(filingWords, visit.lang);
   const file = `/candidatures/${candidature.slug}/dossier/verification`;
   if (!mayStillChange(candidature.state)) return <Blocked reason={w.notNow} label={w.button} />;
@@ -148,6 +154,7 @@ function FilingForm({ visit, candidature, seen, missing, door }: FormProps) {
   if (!may(visit.viewer, labelPermissions, 'candidature.file', candidature.organisationId)) {
     return <Blocked reason={w.leadOnly} label={w.button} />;
   }
+  if (isUnanswered) return <Blocked reason={w.RECOMMENDATION_UNANSWERED} label={w.button} />;
   if (missing > 0) {
     return (
       <>

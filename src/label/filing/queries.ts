@@ -25,7 +25,8 @@ import { isCountedMinimum } from '../dossier/figures/counts.rules.ts';
 import { countedFigures } from '../dossier/figures/queries.ts';
 import { findGovernance } from '../dossier/governance/queries.ts';
 import { projectSummary } from '../letters/model/queries.ts';
-import { lettersInForce, type SignedLetter } from '../letters/queries.ts';
+import { lettersToPrint } from '../letters/pairs/queries.ts';
+import type { SignedLetter } from '../letters/queries.ts';
 import type {
   DepositCommitment,
   DepositFigure,
@@ -86,7 +87,7 @@ export async function readFiling(ctx: Ctx, candidature: Candidature): Promise<Fi
   const territory = await findScope(ctx, 'territory', candidature.organisationId);
   const slugs = chosen.map((one) => one.indicator.slug);
   const recorded = territory && slugs.length > 0 ? await figuresOf({ ...ctx, territory }, slugs) : [];
-  const letters = await lettersInForce(ctx, candidature.id);
+  const letters = await lettersToPrint(ctx, candidature.id);
   const governance = (await findGovernance(ctx, candidature.id))?.content ?? null;
   const { slug, version, content } = candidature.call;
   const answers = await withEmbeds(ctx, candidature, draft.answers);

@@ -10,7 +10,8 @@ import { originWords } from '../core/origin.messages.ts';
 import { publicStates } from '../model/support-window.rules.ts';
 import { AlsoSupports, LetterSheet } from './letter.component.tsx';
 import { letterWords } from './messages.ts';
-import { lettersInForce, type SignedLetter } from './queries.ts';
+import { lettersToPrint } from './pairs/queries.ts';
+import type { SignedLetter } from './queries.ts';
 import { alsoSupported, readSupporters } from './supporters/queries.ts';
 
 /** Its capacity, date and checksum, and its text if its signatory published it. Never their name. */
@@ -40,7 +41,7 @@ async function supporterList(visit: Visit, candidatureId: string): Promise<VNode
   const w = inLang(letterWords, visit.lang);
   const { count, named } = await readSupporters(visit.ctx, candidatureId);
   if (count === 0) return <p class="muted">{w.nonePublic}</p>;
-  const inForce = await lettersInForce(visit.ctx, candidatureId);
+  const inForce = await lettersToPrint(visit.ctx, candidatureId);
   const elsewhere = await alsoSupported(
     visit.ctx,
     candidatureId,

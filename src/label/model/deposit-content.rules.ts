@@ -313,3 +313,8 @@ export interface LetterOrigin {
   readonly candidatureId: string;
   readonly invitationId: string;
 }
+
+/** A file that was sent back cannot be filed again before each recommendation has an answer. */
+export function hasUnansweredRecommendation({ recommendations = [] }: DraftToFreeze): boolean {
+  return recommendations.some((one) => one.how === null);
+}

@@ -7,12 +7,14 @@ import { sessionConflicts } from '../candidatures/membership.queries.ts';
 import { findJury, listSessions } from '../jury/sessions.queries.ts';
 import type { CallCriterion } from '../model/call-content.rules.ts';
 import { type RankedDossier, rankedDossiers, readResults } from '../scoring/results.queries.ts';
+import { type ScoredVersion, scoredVersions } from '../scoring/reviews.queries.ts';
 
 type Db = Pick<Ctx, 'db'>;
 
 export interface SessionResult extends JuryResult, Pick<RankedDossier, 'assigned' | 'scored' | 'criteria'> {
   readonly session: string;
   readonly given: number;
+  readonly filed: ScoredVersion | undefined;
   readonly scale: ScoreScale;
   readonly grid: readonly CallCriterion[];
 }
@@ -31,19 +33,25 @@ const lastResults = cached({
       if (!jury) continue;
       const read = await readResults(ctx, jury);
       const shared = { session: slug, scale: read.scale, grid: jury.content.criteria };
-      for (const { slug: key, mean, rank, assigned, scored, reviews, criteria } of rankedDossiers(jury, read))
-        results.set(key, { ...shared, mean, rank, assigned, scored, criteria, given: reviews.length });
+      const versions = await scoredVersions(ctx, id);
+      for (const dossier of rankedDossiers(jury, read)) {
+        const { mean, rank, assigned, scored, reviews, criteria } = dossier;
+        const own = { mean, rank, assigned, scored, criteria, given: reviews.length };
+        results.set(dossier.slug, { ...shared, ...own, filed: versions.get(dossier.id) });
+      }
     }
     return results;
   },
 });
 
-/** Raw means and their ranks, without the sessions that judge one of this person's teams. Null while nothing is scored. */
+/** Raw means of the last versions and their ranks, without the sessions that judge one of this person's teams. Null while nothing is scored. */
 export async function juryResultsFor(
   ctx: Pick<Ctx, 'db' | 'now'>,
   viewer: Viewer,
 ): Promise<Map<string, JuryResult> | null> {
-  const scored = [...(await lastResults(ctx))].filter(([, one]) => one.mean !== null);
+  const scored = [...(await lastResults(ctx))].filter(
+    ([, one]) => one.mean !== null && one.filed?.isLast !== false,
+  );
   if (scored.length === 0) return null;
   const closed = await sessionConflicts(ctx, viewer);
   return new Map(scored.filter(([, one]) => !closed.has(one.session)));

@@ -9,6 +9,10 @@ export const juryResultsWords = {
   },
   decisions: { fr: 'Décisions', en: 'Decisions' },
   expertScores: { fr: 'Notes des experts', en: 'Experts’ scores' },
+  ofVersion: {
+    fr: (version: number): string => `Ces notes portent sur la version ${version}.`,
+    en: (version: number): string => `These scores are for version ${version}.`,
+  },
   meanOf: {
     fr: (mean: string, max: string, reviews: number) => `${mean} sur ${max} en moyenne (${reviews} avis).`,
     en: (mean: string, max: string, reviews: number) =>

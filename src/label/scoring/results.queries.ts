@@ -23,7 +23,7 @@ import { takesReviews } from '../model/candidature-states.rules.ts';
 import type { ReviewTables } from '../model/jury.tables.ts';
 import { passMarksOf, scaleOf, type WhatIf, weightsOf } from '../model/score-scale.rules.ts';
 import { type CriterionReasons, reasonsPerCriterion } from './reasons-per-criterion.rules.ts';
-import { type Review, sessionReviews } from './reviews.queries.ts';
+import { type Review, scoredVersions, sessionReviews } from './reviews.queries.ts';
 
 /** Everything that the office reads of a session's opinions, worked out now. Dossiers are named by slug, experts by name. */
 export interface ReadResults extends JuryResults {
@@ -90,6 +90,8 @@ export interface DossierScore {
   readonly mean: number;
   readonly max: number;
   readonly reviews: number;
+  /** The filed version that was scored. */
+  readonly version: number | undefined;
   readonly missed: readonly MissedMark[];
 }
 
@@ -104,7 +106,8 @@ export async function dossierScore(
   const own = rankedDossiers(jury, results).find((one) => one.id === candidatureId);
   if (!own || own.mean === null || takesReviews(own.state)) return null;
   const missed = missedMarks(own, passMarksOf(jury.content));
-  return { session: jury.slug, mean: own.mean, max: results.scale.max, reviews: own.scored, missed };
+  const version = (await scoredVersions(ctx, jury.id)).get(candidatureId)?.version;
+  return { session: jury.slug, mean: own.mean, max: results.scale.max, reviews: own.scored, version, missed };
 }
 
 /** When each expert of a session was last reminded. */

@@ -1,3 +1,4 @@
+import { sql } from 'kysely';
 import { type ReviewState, reviewLines, reviewState, type SavedLine, wholeKey } from '#jury/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type Deposit, findDeposit, listDeposits } from '../candidatures/deposits.queries.ts';
@@ -114,4 +115,24 @@ export async function entrustedDeposit(ctx: Pick<Ctx, 'db'>, candidatureId: stri
   const number = proposal?.details.deposit ?? (await listDeposits(ctx, candidatureId)).at(-1)?.number ?? null;
   const deposit = number === null ? null : await findDeposit(ctx, candidatureId, number);
   return deposit && { ...deposit, content: await contentForJury(ctx, deposit.content) };
+}
+
+export interface ScoredVersion {
+  readonly version: number;
+  /** No version was filed since. */
+  readonly isLast: boolean;
+}
+
+/** By candidature, the version that this session's experts scored: none can be filed while they review it. */
+export async function scoredVersions(ctx: Db, sessionId: string): Promise<Map<string, ScoredVersion>> {
+  const { rows } = await sql<ScoredVersion & { id: string }>`
+    select candidature_id as id, coalesce(max(number) filter (where deposit.at <= given.at), 1) as version,
+      bool_and(deposit.at <= given.at) as "isLast"
+    from label.deposit join (
+      select candidature_id, max(step.at) as at from label.assignment
+      join label.review_step as step on step.assignment_id = assignment.id and step.step = 'given'
+      where session_id = ${sessionId} group by candidature_id
+    ) as given using (candidature_id)
+    group by candidature_id`.execute(ctx.db);
+  return new Map(rows.map((row) => [row.id, row]));
 }

@@ -18,6 +18,7 @@ import { page } from '#kit/ui/page.tsx';
 import type { Heading } from '#kit/ui/page-head.tsx';
 import { personName } from '#people/public.ts';
 import { ownDossier } from '../../candidatures/access.page.ts';
+import { requestsAbout } from '../../candidatures/awaited-requests.component.tsx';
 import { dossierFrame } from '../../candidatures/navigation.component.tsx';
 import type { Candidature } from '../../candidatures/queries.ts';
 import { WaiverNote } from '../../candidatures/waiver.component.tsx';
@@ -390,6 +391,7 @@ async function drawPage(
     ),
     body: (
       <>
+        {await requestsAbout(visit, candidature, [place.question.key, place.criterion.key])}
         {content}
         <QuestionNav visit={visit} slug={candidature.slug} place={place} />
       </>

@@ -16,6 +16,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { Card } from '#kit/ui/record/card.tsx';
 import { ownDossier } from '../../candidatures/access.page.ts';
+import { requestsAbout } from '../../candidatures/awaited-requests.component.tsx';
 import { dossierFrame } from '../../candidatures/navigation.component.tsx';
 import type { Candidature } from '../../candidatures/queries.ts';
 import { WaiverNote } from '../../candidatures/waiver.component.tsx';
@@ -424,6 +425,7 @@ async function draw(visit: Visit, choices: Choices): Promise<Response> {
     },
     body: (
       <>
+        {await requestsAbout(visit, candidature, [indicator.key])}
         {gone ? (
           <Notice kind="warning" text={w.figureReplaced} />
         ) : (

@@ -5,6 +5,7 @@ import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { knownCandidature } from '../../candidatures/access.page.ts';
+import { requestsAbout } from '../../candidatures/awaited-requests.component.tsx';
 import { dossierFrame } from '../../candidatures/navigation.component.tsx';
 import { examinerPermissions, supportPermissions } from '../../core/permissions.ts';
 import { attachmentWarnings } from '../../letters/files/attachments.component.tsx';
@@ -31,6 +32,13 @@ export const showPieces: Screen = async (visit) => {
     notice: changes === 'closed' && { kind: 'info', text: w.closed },
     body: (
       <>
+        {
+          await requestsAbout(
+            visit,
+            candidature,
+            pieces.slots.map((one) => one.call.slot),
+          )
+        }
         {await attachmentWarnings(visit, candidature)}
         {pieces.slots.map((slot) => (
           <PieceSlotRow key={slot.call.slot} {...common} slot={slot} />

@@ -13,7 +13,7 @@ import type { Candidature } from '../../candidatures/queries.ts';
 import { archiveBytesMax } from '../../model/completeness.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import { pairWords } from '../pairs/messages.ts';
-import { isOpenQuestion, pairsOf } from '../pairs/rules.ts';
+import { isOpenQuestion, likelyCopies, pairsOf } from '../pairs/rules.ts';
 import { lettersPath } from '../paths.rules.ts';
 import { lettersInForce } from '../queries.ts';
 import { storedRequests } from '../requests/queries.ts';
@@ -64,8 +64,8 @@ export async function attachmentWarnings(visit: Visit, candidature: Candidature)
     lines.push(attachmentWords.tooLarge[lang](formatBytes(total, lang), formatBytes(archiveBytesMax, lang)));
   const path = lettersPath(candidature.slug);
   // The letters' own page asks the question.
-  const pairs = visit.path.startsWith(path) ? [] : pairsOf(await storedRequests(ctx, candidature.id));
-  const hasDuplicate = pairs.some((one) => isOpenQuestion(one) && one.first.state === 'signed');
+  const requests = visit.path.startsWith(path) ? [] : await storedRequests(ctx, candidature.id);
+  const hasDuplicate = pairsOf(requests).some((one) => isOpenQuestion(one) && one.first.state === 'signed');
   if (lines.length === 0 && !hasDuplicate) return null;
   return (
     <Notice kind="warning" title={attachmentWords.title[lang]}>
@@ -75,7 +75,8 @@ export async function attachmentWarnings(visit: Visit, candidature: Candidature)
         ))}
         {hasDuplicate && (
           <li>
-            {pairWords.warning[lang]} <a href={visit.href(`${path}#doublons`)}>{pairWords.title[lang]}</a>
+            {pairWords[likelyCopies(requests).size > 0 ? 'warning' : 'bothPrinted'][lang]}{' '}
+            <a href={visit.href(`${path}#doublons`)}>{pairWords.title[lang]}</a>
           </li>
         )}
       </ul>

@@ -20,9 +20,9 @@ export const pairWords = {
   likelyDuplicate: { fr: 'Doublon probable', en: 'Likely duplicate' },
   alreadySigned: {
     fr: (who: string | null, organisation: string) =>
-      `${who ?? 'Quelqu’un'} a déjà signé pour « ${organisation} ». Si vous acceptez cette lettre, le dossier contiendra les deux jusqu’à ce que vous en retiriez une.`,
+      `${who ?? 'Quelqu’un'} a déjà signé pour « ${organisation} ». Si vous acceptez cette lettre, vous choisirez ensuite laquelle garder.`,
     en: (who: string | null, organisation: string) =>
-      `${who ?? 'Somebody'} has already signed for “${organisation}”. If you accept this letter, the application will have both until you withdraw one.`,
+      `${who ?? 'Somebody'} has already signed for “${organisation}”. If you accept this letter, you will then choose which one to keep.`,
   },
   keepHint: {
     fr: 'La lettre que vous ne gardez pas est retirée définitivement, avec son engagement.',
@@ -34,7 +34,11 @@ export const pairWords = {
   both: { fr: 'Les deux, pour une seule organisation', en: 'Both, for one organisation' },
   apart: { fr: 'Les deux : ce sont deux organisations', en: 'Both: they are two organisations' },
   warning: {
-    fr: 'Une lettre de soutien semble avoir été reçue deux fois. Le dossier contient les deux.',
-    en: 'A letter of support seems to have come twice. The application has both.',
+    fr: 'Une lettre de soutien semble avoir été reçue deux fois. Le dossier n’en contient qu’une, sauf si vous gardez les deux.',
+    en: 'A letter of support seems to have come twice. The application has only one, unless you keep both.',
+  },
+  bothPrinted: {
+    fr: 'Deux lettres de soutien viennent peut-être de la même organisation. Le dossier contient les deux.',
+    en: 'Two letters of support may come from the same organisation. The application has both.',
   },
 } as const;

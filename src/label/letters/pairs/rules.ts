@@ -139,3 +139,16 @@ export function proposedChoice(
   if (firstPledge && secondPledge) return null;
   return firstPledge ? 'first' : 'second';
 }
+
+/** Of each two letters that one person probably signed for one organisation, the one that is not proposed to be kept. */
+export function likelyCopies(requests: readonly TeamLetter[]): Set<string> {
+  const copies = new Set<string>();
+  for (const pair of pairsOf(requests)) {
+    const [first, second] = [pair.first.invitationId, pair.letter.invitationId];
+    if (copies.has(first) || copies.has(second)) continue;
+    const pledges = [pair.first, pair.letter].map((one) => (one.hasPledge ? 'pledge' : null));
+    const kept = proposedChoice(pair, pledges);
+    if (kept === 'first' || kept === 'second') copies.add(kept === 'first' ? second : first);
+  }
+  return copies;
+}

@@ -21,6 +21,8 @@ import { sqlOn } from '../../../../test/harness/other-file.ts';
 import { storedRow } from '../../../../test/harness/stored.ts';
 import { filled } from '../../../../test/harness/wording.ts';
 import { onPeople, story } from '../../../../test/harness/world.ts';
+import { juryResultsWords } from '../../scoring/results.messages.ts';
+import { scoredVersions } from '../../scoring/reviews.queries.ts';
 import { overviewWords as w } from './messages.ts';
 
 const figuresOn = (page) =>
@@ -55,6 +57,18 @@ onPeople('medians and scores leave out what the reader may not open', async (wor
   await review(4, '3');
   await recordOpinions(office, [[lille, 'favourable', 'Solide.']]);
   (await authority.get(desk)).shows(filled(w.mean, '3,5', '5')).lacks('Expert 2', 'Expert 4');
+  await sqlOn(
+    world,
+    `insert into label.deposit (id, candidature_id, number, at, person_id, mandate_id, content, sha256, pieces)
+     select gen_random_uuid(), candidature_id, 2, at + interval '30 days', person_id, mandate_id, content, sha256, pieces
+     from label.deposit where candidature_id = $1`,
+    [lille.id],
+  );
+  (await authority.get(desk)).shows(filled(juryResultsWords.ofVersion, 1));
+  const { session_id } = await storedRow(world, 'label.session_candidature', { candidature_id: lille.id });
+  assert.partialDeepStrictEqual((await scoredVersions(world.ctx, session_id)).get(lille.id), {
+    isLast: false,
+  });
 
   await sqlOn(
     world,

@@ -5,6 +5,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { isOffered } from '#kit/context/areas.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Card, type CardRow, CardRows } from '#kit/ui/record/card.tsx';
+import { juryResultsWords } from '../../scoring/results.messages.ts';
 import type { SessionResult } from '../ranks.queries.ts';
 import { overviewWords } from './messages.ts';
 
@@ -46,6 +47,11 @@ export function ScoresCard({ visit, scores }: { visit: Visit; scores: SessionRes
       title={title}
       link={isOffered(visit.ctx, { path }) && { href: visit.href(path), label: w.toReviews(scores.scored) }}
     >
+      {scores.filed && (
+        <p class={scores.filed.isLast ? 'field-hint' : 'lead'}>
+          {juryResultsWords.ofVersion[lang](scores.filed.version)}
+        </p>
+      )}
       <CardRows rows={rows} />
     </Card>
   );

@@ -10,6 +10,12 @@ import type { Stage } from '#kit/ui/record/stages.tsx';
 import { callWords } from '../../calls/messages.ts';
 import { lastEdition } from '../../calls/queries.ts';
 import { ownDossier } from '../../candidatures/access.page.ts';
+import {
+  AwaitedRequests,
+  awaitedRequests,
+  requestPath,
+} from '../../candidatures/awaited-requests.component.tsx';
+import { awaitedWords } from '../../candidatures/awaited-requests.messages.ts';
 import { externalCall } from '../../candidatures/external.queries.ts';
 import { dossierFrame, publicCrumbs } from '../../candidatures/navigation.component.tsx';
 import { fileNow } from '../../candidatures/progress.queries.ts';
@@ -61,6 +67,9 @@ export const showDossier: Screen = async (visit) => {
   const mayWithdraw = eventsFor(visit.viewer.acting?.role, state).includes('withdrawn');
   // In a draft, what is expected is what the page already says: finish it and submit it.
   const file = isPast || state === 'draft' ? null : await fileNow(ctx, slug);
+  const requests = await awaitedRequests(visit, candidature);
+  const unanswered = requests.find((one) => one.state === 'asked');
+  const showsMissing = isOpen && (requests.length === 0 || missingFrom(call.content, draft).length > 0);
   const shared = { visit, candidature, progress: await draftProgress(ctx, candidature) };
   return page(visit, {
     title: w.dossier,
@@ -78,6 +87,11 @@ export const showDossier: Screen = async (visit) => {
     },
     stages: file ? await filedStages(visit, file) : await headerStages(visit, candidature),
     actions: [
+      unanswered && {
+        path: requestPath(candidature, unanswered),
+        label: awaitedWords.answer[lang],
+        main: true,
+      },
       ...(isOpen ? nextSteps(visit, candidature, draft) : []),
       mayWithdraw && {
         path: `/candidatures/${slug}/dossier/retrait`,
@@ -88,9 +102,10 @@ export const showDossier: Screen = async (visit) => {
     body: (
       <>
         {isPast && <StandingNotice visit={visit} candidature={candidature} />}
+        <AwaitedRequests visit={visit} candidature={candidature} requests={requests} />
         {await newerCall(visit, candidature)}
         <TeamVisits visit={visit} slug={slug} visits={await siteVisitsOf(ctx, candidature.id)} />
-        {isOpen && (await missingCard(visit, candidature, draft))}
+        {showsMissing && (await missingCard(visit, candidature, draft))}
         {await openingPages(visit, candidature, draft)}
         {!isPast && <SupportCards {...shared} />}
         {isOpen ? (
