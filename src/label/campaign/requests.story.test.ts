@@ -64,8 +64,7 @@ onPeople('a supporter learns the deadline, gets a copy, and gets a new link late
   const asked = await invite('Voilerie', { message: 'Bonjour à tous,\nOn compte sur vous.' });
   assert.equal(asked.text.split('\n\n')[1], neededBy('2026-11-30'));
   await saveForm(lead, `${letters}/modele`, { summary: 'Un port.', neededBy: '2026-11-25' });
-  // A post of release 0.8 has no such field.
-  await lead.post(`${letters}/modele`, { summary: 'Un grand port.', model: 'Nous soutenons.' });
+  await saveForm(lead, `${letters}/modele`, { summary: 'Un grand port.', model: 'Nous soutenons.' });
   for (const path of [asked.link, `${asked.link}/pdf`, dossier, `${dossier}/soutenir`])
     (await visitor.get(path)).shows(neededBy('2026-11-25'));
   const english = await invite('Harbour', { lang: 'en', email: contactAddress(1) });
