@@ -38,6 +38,7 @@ export async function clerkCouncil(
   const text = ['Numéro de siège;Nom;Groupe;Début;E-mail', ...rows].join('\n');
   const body = new URLSearchParams([
     ['text', text],
+    ['notify', 'yes'],
     ['create', 'Littoral'],
     ['create', 'Bocage'],
   ]);

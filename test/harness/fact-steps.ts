@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { settled, someSource } from './import-steps.ts';
+import { checkColumns, settled, someSource } from './import-steps.ts';
 import type { SeenPage, Visitor } from './visitor.ts';
 
 type Fields = Readonly<Record<string, string>>;
@@ -20,9 +20,26 @@ export async function sendFacts(lead: Visitor, text: string, fields: Fields = {}
   return lead.navigate(form.action, body);
 }
 
-/** As a program would, so that nothing is asked that has a released default. */
+/** The answers that leave out the column, the row or the value of each open question. */
+function leavingOut(columns: SeenPage): Fields {
+  const open = (columns.form('Aperçu').fields['shown'] ?? '').split(' ');
+  const answers = open.flatMap((name) => {
+    const options = columns.root.querySelectorAll(`input[name="${name}"], [name="${name}"] option`);
+    const answer = ['ignored', '-', 'skip'].find((one) =>
+      options.some(({ attributes }) => attributes['value'] === one),
+    );
+    return answer ? [[name, answer]] : [];
+  });
+  return Object.fromEntries(answers);
+}
+
+/** Days come first, what is doubtful is left out, no company is created, and the file replaces no other. */
 export async function importFacts(lead: Visitor, text: string, fields: Fields = {}): Promise<SeenPage> {
-  const preview = await sendFacts(lead, text, { asks: '', ...fields });
+  const answers = { dates: 'day-first', newCompanies: 'no', replaces: 'none', ...fields };
+  const sent = await sendFacts(lead, text, answers);
+  const preview = sent.path.includes('/colonnes')
+    ? await checkColumns(lead, sent, { ...leavingOut(sent), ...answers })
+    : sent;
   const stored = await settled(lead, await lead.submit(preview, 'Importer ces données'));
   assert.match(stored.text, /Import enregistré/);
   return stored;

@@ -6,14 +6,6 @@ import { valueField } from '#kit/imports/answers.ts';
 import { planRows } from '#kit/imports/draft.ts';
 import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
 import { headerOf, proposeColumns, sheetOf } from '#kit/imports/propose.ts';
-import {
-  asksAllRefusals,
-  asksAmountsField,
-  asksChangesField,
-  asksField,
-  asksRefusalsField,
-  checksUnitsField,
-} from '#kit/imports/questions.ts';
 import { openValues, type Review, reviewChoices } from '#kit/imports/review.ts';
 import { readRows } from '#kit/imports/rows.ts';
 import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
@@ -35,7 +27,7 @@ export interface TriedFile<Item> {
   readonly review: Review;
 }
 
-/** `answers` are named as in `open`. With `asks: ''`, the file is a program's. */
+/** `answers` are named as in `open`. */
 export async function tryFile<Item>(
   target: ImportTarget,
   content: string | Uint8Array,
@@ -48,14 +40,7 @@ export async function tryFile<Item>(
   const headerLine = headerOf(target, sheet);
   const columns = proposeColumns(target, sheet, headerLine);
   const choices = { target: target.name, sheet: sheet.name, headerLine, columns, answers: {} };
-  const sent = new URLSearchParams({
-    [asksField]: 'yes',
-    [asksAmountsField]: answers[asksField] ?? 'yes',
-    [asksChangesField]: answers[asksChangesField] ?? answers[asksField] ?? 'yes',
-    [checksUnitsField]: answers[asksField] ?? 'yes',
-    [asksRefusalsField]: answers[asksField] ?? asksAllRefusals,
-    ...answers,
-  });
+  const sent = new URLSearchParams(answers);
   for (;;) {
     const read = () => readRows(stored, target, sheet, headerLine);
     const review = await reviewChoices({ target, sheet, choices }, read, { form: formOf(sent) });

@@ -41,7 +41,7 @@ export async function seatAssembly(
   });
   const rows = emails.map((email, index) => `${index + 1};Membre ${index + 1};Littoral;2026-04-12;${email}`);
   const text = ['Numéro de siège;Nom;Groupe;Début;E-mail', ...rows].join('\n');
-  await accepted(clerk, '/conseil/membres/import/confirmation', { text, create: 'Littoral' });
+  await accepted(clerk, '/conseil/membres/import/confirmation', { text, create: 'Littoral', notify: 'yes' });
   const options = (await clerk.get('/conseil/president')).root.querySelectorAll('[name=member] option');
   await accepted(clerk, '/conseil/president', { member: options[1]?.getAttribute('value') ?? '' });
 }

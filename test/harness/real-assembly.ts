@@ -48,7 +48,7 @@ export async function newAssembly(world: World, seats: number): Promise<Visitor>
   return secretariat;
 }
 
-/** Sends a file of members to be read, as the browser does. */
+/** Sends a file of members to be read, as a program does. Days come first, and members are mailed. */
 export async function sendMembers(
   visitor: Visitor,
   content: string | Uint8Array<ArrayBuffer>,
@@ -56,6 +56,8 @@ export async function sendMembers(
 ): Promise<SeenPage> {
   const body = new FormData();
   body.append('file', new File([content], name));
+  body.append('dates', 'day-first');
+  body.append('notify', 'yes');
   const answer = await visitor.raw('/conseil/membres/import', { method: 'POST', body });
   return new SeenPage(answer.status, '/conseil/membres/import', await answer.text(), answer.headers);
 }

@@ -203,9 +203,9 @@ onPeople(
     );
     assert.equal(cases.filter((one) => one.own).length, 3);
     for (const { key, own, text, table } of cases) {
-      const send = async (isTyped?: boolean, asks = ''): Promise<GridAnswer> => {
+      const send = async (isTyped?: boolean, isPasted = ''): Promise<GridAnswer> => {
         const rows = JSON.stringify([{ id, cells: [{ column: key, text, isTyped }] }]);
-        return JSON.parse((await lead.post(`${table}/cellules.json`, { rows, asks })).body);
+        return JSON.parse((await lead.post(`${table}/cellules.json`, { rows, isPasted })).body);
       };
       assert.ok((await send()).rows[0].faults[key], `${key} ${text}`);
       // A pasted headcount is whole, so it has thousands.

@@ -7,7 +7,6 @@ export const readOnlyRoutes: Readonly<Record<string, string>> = {
   '/attestations': 'checks a credential',
   '/saisie/abandon': 'forgets a form that is kept in memory',
   '/conseil/membres/import': 'previews a file',
-  '/conseil/membres/import/refus': 'gives refused rows back',
   '/conseil/membres/renouvellement': 'previews a file',
   '/territoire/adherents/import': 'previews a file',
   '/territoire/evenements/:id/import': 'previews a file',

@@ -16,9 +16,9 @@ import {
   type ListPlace,
   type ListSpec,
   listNames,
+  listText,
   loadPlace,
   reduceUpload,
-  releasedText,
   rosterFor,
   uploadFrame,
 } from './list-import.page.tsx';
@@ -61,7 +61,7 @@ export const membersImport: ListSpec<ListPlace, Planned> = {
     };
   },
   reduce: reduceUpload,
-  releasedFields: (_place, review) => releasedText(review),
+  programFields: (_place, review) => listText(review),
   owner: (_hand, { members }) => members.assembly.id,
   target: (_hand, { members }) => membersTarget(members.assembly, 'import'),
   plan: async (hand, { place }, file) => {
@@ -88,14 +88,14 @@ export const membersImport: ListSpec<ListPlace, Planned> = {
 };
 
 /** The first columns of the template: French, as the files of French offices are. */
-export const releasedHeadings = ['Numéro de siège', 'Nom', 'Groupe', 'Début', 'E-mail'];
+const templateHeadings = ['Numéro de siège', 'Nom', 'Groupe', 'Début', 'E-mail'];
 
 /** GET /conseil/membres/modele.csv: the columns, with one row to replace. */
 export const downloadTemplate: Screen = async (visit) => {
   const { day } = await ownMembersOf(visit);
   const w = inLang(membersImportWords, visit.lang);
   return csvDownload(
-    toCsv(releasedHeadings, [[1, w.templateName, w.templateGroup, day, '']]),
+    toCsv(templateHeadings, [[1, w.templateName, w.templateGroup, day, '']]),
     'membres-modele.csv',
   );
 };

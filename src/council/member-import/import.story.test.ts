@@ -133,7 +133,7 @@ const groupings = [
   '73;999001019;Cc Du Val;Col-Fictif;MORVAZ;Léa;F;1975-02-01;2026-03-22;',
 ].join('\n');
 
-onPeople('a program written for the last release imports as it did', async (world) => {
+onPeople('a program sends the list as text', async (world) => {
   const clerk = await newAssembly(world, 4);
   const post = (path: string, fields: string[][]): Promise<Response> =>
     clerk.raw(`${importPath}/${path}`, {
@@ -156,20 +156,9 @@ onPeople('a program written for the last release imports as it did', async (worl
     assert.match(html, /name="text" value="[^"]*TARVEL[^"]*2026-03-15[^"]*MORVAZ/);
     assert.doesNotMatch(html, /1975|ORSOL/, 'neither birth dates nor other assemblies travel');
   }
-  const whole = await post('refus', [
-    ['text', 'Nom\nInès Tarvel'],
-    ['rows', 'all'],
-  ]);
-  assert.match(await whole.text(), /E-mail\r\n1,Inès Tarvel,Groupe non renseigné,,\r\n$/);
 
   const faulty = await sendMembers(clerk, `${head}\n1;Un;A;12/04/2026;\n9;=Deux;B;12/04/2026;`);
   assert.equal(faulty.status, 422);
-  const refused = await post('refus', [['text', textIn(faulty)]]);
-  assert.match(refused.headers.get('content-disposition') ?? '', /membres-a-corriger\.csv/);
-  assert.match(
-    await refused.text(),
-    /Numéro de siège,Nom,Groupe,Début,E-mail,Ligne,Motif\r\n9,'=Deux,B,2026-04-12,,3,.+\r\n$/,
-  );
   for (const text of [textIn(faulty), '', `${head}\n1;"ouvert`])
     assert.equal(
       (
@@ -186,6 +175,7 @@ onPeople('a program written for the last release imports as it did', async (worl
   const text = textIn(await sendMembers(clerk, new Uint8Array(Buffer.from(good, 'latin1'))));
   const sent = [
     ['text', text],
+    ['dates', 'day-first'],
     ['once', 'une-cle-de-programme'],
     ['create', 'Écologistes'],
   ];

@@ -13,7 +13,7 @@ import { notifies } from '#kit/forms/notify-question.ts';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { Form } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { Review } from '#kit/imports/review.ts';
+import { openFaults, type Review } from '#kit/imports/review.ts';
 import type { ImportFile, ImportResult, UploadPage } from '#kit/imports/spec.ts';
 import { MailNotice } from '#people/parts.tsx';
 import { readErasedAddresses } from '#people/public.ts';
@@ -99,8 +99,11 @@ export async function reduceUpload(
 /** The form is limited to 1 MB once encoded, and also holds the file. */
 const textBytesMax = 200_000;
 
-/** `text`: the columns that are read, as CSV. */
-export function releasedText({ choices, rows }: Review): { readonly text?: string } {
+/** `text`: the columns that are read, as CSV. Null while a question is open, except `starts`, which may come with the text. */
+export function listText(review: Review): { readonly text?: string } | null {
+  if (openFaults(review).some(({ field }) => field !== 'starts')) return null;
+  const { choices, questions } = review;
+  const rows = review.rows.filter((row) => !row.hidden || questions.answers()['hidden'] === 'include');
   const columns = choices.columns.filter((one) => one.field !== null);
   const header = { line: Math.max(1, choices.headerLine), cells: columns.map((one) => one.heading) };
   const body = rows.map(({ line, cells, ragged }) => ({

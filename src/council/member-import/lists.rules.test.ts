@@ -221,9 +221,8 @@ test('an import needs only names, asks the start once, and reads each form that 
       '1 +Inès Tarvel, 2 +Rémi Quinsol, 3 +Léa Morvaz',
       name,
     );
-  const program = { asks: '' };
-  assert.match(await imported(caseBytes('members/mac-roman.csv'), program), /^2 \+Rémi Quinsol/);
-  assert.match(await imported(caseBytes('members/first-name-column.csv'), program), /^1 \+Inès TARVEL/);
+  assert.match(await imported(caseBytes('members/mac-roman.csv')), /^2 \+Rémi Quinsol/);
+  assert.match(await imported(caseBytes('members/first-name-column.csv')), /^1 \+Inès TARVEL/);
   assert.match(
     await imported(caseBytes('members/rne.csv')),
     /^1 \+Inès TARVEL.*2 \+Rémi QUINSOL.*3 \+Léa MORVAZ/,

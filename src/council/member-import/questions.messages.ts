@@ -1,4 +1,4 @@
-// Words the doubts of a list of members as questions. `released` is what a program got before they were asked.
+// Words the doubts of a list of members as questions.
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { plainWords } from '#kit/base/text.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -33,14 +33,13 @@ const roleLabels = {
   },
 } as const;
 
-function roleQuestion({ text, isWarning }: Of<'role'>): ImportQuestion {
+function roleQuestion({ text }: Of<'role'>): ImportQuestion {
   const shown = text.slice(0, 200).toWellFormed();
   return {
     name: questionName('role', plainWords(text)),
     label: { fr: `Que désigne « ${shown} » ?`, en: `What does “${shown}” mean?` },
     options: roleAnswers.map((value) => ({ value, label: roleLabels[value] })),
     remembered: true,
-    ...(!isWarning && { released: 'member' }),
   };
 }
 
@@ -87,7 +86,6 @@ function personQuestion(doubt: Of<'person'>): ImportQuestion {
       ...candidates.flatMap((known) => personOptions(known, doubt)),
       option('other', 'Non, c’est une autre personne', 'No, this is somebody else'),
     ],
-    released: 'other',
   };
 }
 
@@ -98,7 +96,6 @@ const questions: { readonly [Kind in Doubt['kind']]: (doubt: Of<Kind>) => Import
     name: 'hidden',
     label: { fr: 'Faut-il importer les lignes masquées ?', en: 'Should the hidden rows be imported?' },
     options: [option('include', 'Oui', 'Yes'), option('leave', 'Non', 'No')],
-    released: 'include',
   }),
   repeat: ({ row, first }) => ({
     name: questionName('repeat', first.line, row.line, nameKey(row.name)),
@@ -121,7 +118,6 @@ const questions: { readonly [Kind in Doubt['kind']]: (doubt: Of<Kind>) => Import
       option('same', 'Oui : garder ce compte et son nom', 'Yes: keep this account and its name'),
       option('other', 'Non : l’importer sans adresse', 'No: import them without an address'),
     ],
-    released: 'same',
   }),
   office: ({ rank, rows }) => ({
     name: questionName('office', rank, ...rows.map((row) => row.line)),
@@ -175,7 +171,6 @@ const questions: { readonly [Kind in Doubt['kind']]: (doubt: Of<Kind>) => Import
       option('same', 'Oui', 'Yes'),
       option('other', 'Non : créer ce groupe', 'No: create this group'),
     ],
-    released: 'other',
   }),
 };
 

@@ -20,9 +20,9 @@ import {
   type ListPlace,
   type ListSpec,
   listNames,
+  listText,
   loadPlace,
   reduceUpload,
-  releasedText,
   rosterFor,
   uploadFrame,
 } from './list-import.page.tsx';
@@ -114,10 +114,10 @@ export const renewal: ListSpec<RenewalPlace, RenewalPlan> = {
       ...asked.refusals.map((fault) => worded(visit.lang, fault)),
     );
   },
-  releasedFields: ({ members }, review) => ({
-    ...releasedText(review),
-    renewals: String(members.assembly.renewals.at(-1)?.number ?? 0),
-  }),
+  programFields: ({ members }, review) => {
+    const text = listText(review);
+    return text && { ...text, renewals: String(members.assembly.renewals.at(-1)?.number ?? 0) };
+  },
   owner: (_hand, { members }) => members.assembly.id,
   target: (_hand, { members }) => membersTarget(members.assembly, 'renewal'),
   plan: async (hand, { place, sent }, file) => {

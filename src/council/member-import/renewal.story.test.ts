@@ -18,7 +18,7 @@ const address = (name: string) => `${name}@exemple.invalid`;
 const row = (name: string, group = 'Littoral', role = '') =>
   `${name} (fictif);${address(name)};${group};${role}`;
 
-async function preview(clerk: Visitor, fields: Record<string, string>, rows: string[]) {
+async function upload(clerk: Visitor, fields: Record<string, string>, rows: string[]) {
   const body = new FormData();
   for (const [name, value] of Object.entries(fields)) body.append(name, value);
   body.append('file', new File([['Nom;E-mail;Groupe;Fonction', ...rows].join('\n')], 'elus.csv'));
@@ -26,17 +26,27 @@ async function preview(clerk: Visitor, fields: Record<string, string>, rows: str
   return new SeenPage(answer.status, path, await answer.text(), answer.headers);
 }
 
-/** What a program written for the last release reads in the preview, and sends. */
-function releasedForm(fields: Readonly<Record<string, string>>): Record<string, string> {
+/** A row with the address of an account is that person. */
+async function preview(clerk: Visitor, fields: Record<string, string>, rows: string[]) {
+  const page = await upload(clerk, fields, rows);
+  const answers = page.root
+    .querySelectorAll('input[name^=address-]')
+    .map((one) => [one.attributes['name'], 'same']);
+  return answers.length === 0 ? page : upload(clerk, { ...fields, ...Object.fromEntries(answers) }, rows);
+}
+
+/** What a program reads in the preview and sends, with its answers. */
+function programForm(fields: Readonly<Record<string, string>>): Record<string, string> {
   const names = ['text', 'day', 'seats', 'corrects', 'renewals', 'once'];
-  return Object.fromEntries(names.map((name) => [name, fields[name] ?? '']));
+  const answered = Object.keys(fields).filter((name) => name.startsWith('address-'));
+  return Object.fromEntries([...names, ...answered].map((name) => [name, fields[name] ?? '']));
 }
 
 async function renew(clerk: Visitor, fields: Record<string, string>, rows: string[]) {
   const page = await preview(clerk, fields, rows);
   assert.equal(page.status, 200, page.text);
   const { action, fields: shown } = page.form(w.confirm.fr);
-  await accepted(clerk, action, releasedForm(shown));
+  await accepted(clerk, action, programForm(shown));
   return page;
 }
 
@@ -200,9 +210,7 @@ onPeople('a wrong file, date or number of seats is put right by another file', a
   const stale = (await preview(clerk, today, right)).form(w.confirm.fr);
 
   await renew(clerk, { day: '2062-12-01', seats: '9' }, [row('zoe', 'Erreur', 'Président')]);
-  assert.ok(
-    (await clerk.post(stale.action, releasedForm(stale.fields))).text.includes(w.PREVIEW_OUTDATED.fr),
-  );
+  assert.ok((await clerk.post(stale.action, programForm(stale.fields))).text.includes(w.PREVIEW_OUTDATED.fr));
   (await clerk.send(stale)).notice('warning').is(previewWords.changed);
   assert.equal(await holders(world, 'council_member', '2063-01-01'), 'zoe');
   await renew(clerk, today, right);

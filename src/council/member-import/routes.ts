@@ -2,8 +2,8 @@ import type { Route } from '#kit/http/route.ts';
 import { at, those } from '#kit/http/route-line.ts';
 import { unstoredImportRoutes } from '#kit/imports/unstored-routes.ts';
 import { memberPermissions } from '../core/permissions.ts';
+import { confirmImport, confirmRenewal } from './confirmation.page.ts';
 import { downloadTemplate, importPath, membersImport } from './import.page.tsx';
-import { confirmImport, confirmRenewal, downloadRefused } from './released.page.ts';
 import { renewal, renewalPath } from './renewal.page.tsx';
 
 const keep = those(memberPermissions, 'members.keep');
@@ -11,6 +11,5 @@ const keep = those(memberPermissions, 'members.keep');
 export const memberImportRoutes: readonly Route[] = [
   at('GET', '/conseil/membres/modele.csv', keep, downloadTemplate),
   ...unstoredImportRoutes(importPath, keep, membersImport, confirmImport),
-  at('POST', `${importPath}/refus`, keep, downloadRefused),
   ...unstoredImportRoutes(renewalPath, keep, renewal, confirmRenewal),
 ];

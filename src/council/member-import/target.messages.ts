@@ -76,7 +76,6 @@ const askFirstName: NonNullable<ImportTarget['settle']> = (columns, rows, ask) =
     name: 'column-of-firstName',
     label: questionWords.missingColumn(columnLabels.firstName),
     options: [...options, noFirstName],
-    released: noFirstName.value,
   });
   return columns.map((one) => (String(one.index) === answer ? { ...one, field: 'firstName' } : one));
 };

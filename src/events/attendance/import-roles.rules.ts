@@ -43,7 +43,6 @@ export function whyNoAttendee(row: ImportRow, ask: Ask): Said | null {
     name: questionName('role', cellWords(role)),
     label: words.question(role),
     options: words.options,
-    released: 'yes',
     remembered: true,
   };
   return ask(question, personOf(row).name ?? row.cell('email')) === 'yes' ? null : words.leftOut(role);

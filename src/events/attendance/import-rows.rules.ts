@@ -43,7 +43,6 @@ export function peopleOf(row: ImportRow, ask: Ask): Person[] {
       },
       { value: 'one', label: { fr: 'Une seule personne', en: 'One person' } },
     ],
-    released: 'one',
   });
   return answer === 'several' ? names.map((name) => ({ ...person, name })) : [person];
 }

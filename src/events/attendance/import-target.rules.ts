@@ -150,7 +150,7 @@ export const attendeesTarget: ImportTarget = {
       name: 'status',
       label: { fr: 'Statut de l’inscription', en: 'Registration status' },
       headings: ['statut de la commande', 'statut', 'état', 'inscription', 'status', 'registration'],
-      vocabulary: { ...closedVocabulary(options, statusOf), released: 'registered' },
+      vocabulary: closedVocabulary(options, statusOf),
       ...deciding,
     },
     {

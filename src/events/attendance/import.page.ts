@@ -6,7 +6,6 @@ import { mailConditions } from '#kit/forms/mailed.ts';
 import { notifies, notifyQuestion } from '#kit/forms/notify-question.ts';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
-import { isFromProgram } from '#kit/imports/questions.ts';
 import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
 import { readErasedPeople } from '#people/public.ts';
 import { actorFinder, askWhichName } from '#register/public.ts';
@@ -53,7 +52,7 @@ export const attendeesImport: UnstoredImportSpec<Place, Attendee, never> = {
   },
   owner: ({ ctx }) => found(ctx.territory).id,
   target: () => attendeesTarget,
-  plan: async ({ ctx }, { place, sent }, file) => {
+  plan: async ({ ctx }, { place }, file) => {
     const find = await actorFinder(ctx);
     const plan = planImport(
       await readRegistrations(ctx, place.event.id),
@@ -61,8 +60,7 @@ export const attendeesImport: UnstoredImportSpec<Place, Attendee, never> = {
       await readErasedPeople(ctx),
       (name) => askWhichName(file.ask, name, find({ name, withDoubts: true })),
     );
-    // A program of an earlier release subscribed nobody.
-    return isFromProgram(sent) ? plan : withSubscriptions(ctx, plan, file, place.event.title);
+    return withSubscriptions(ctx, plan, file, place.event.title);
   },
   preview: (visit, rows, { event }) => {
     const freed = rows.filter((row) => row.state === 'cancelled').length;

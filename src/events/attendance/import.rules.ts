@@ -68,7 +68,6 @@ const words = {
       },
       { value: 'no', label: { fr: 'Non : la dernière ligne compte', en: 'No: the last row counts' } },
     ],
-    released: 'yes',
   },
   namesakes: (name: string) => ({
     name: questionName('namesakes', nameKey(name)),
@@ -80,7 +79,6 @@ const words = {
       { value: 'same', label: { fr: 'Oui, la même personne', en: 'Yes, one person' } },
       { value: 'other', label: { fr: 'Non, des homonymes', en: 'No, people with the same name' } },
     ],
-    released: 'same',
   }),
 } as const;
 
@@ -126,16 +124,11 @@ function heldFinder(held: readonly Held[], { rows, ask }: ImportFile): (person: 
       (row) => organisationKey(row.organisation ?? '') === organisationKey(person.organisation ?? ''),
     );
     if (same.length === 1 || colleagues.length === 1) return colleagues[0] ?? same[0];
-    if (same.length > 1) return askWhichPerson(ask, person, same, same[0]);
+    if (same.length > 1) return askWhichPerson(ask, person, same);
     const former = inactive.same(person).at(-1);
     if (former || person.name === null) return former;
     const candidates = active.resembling(person).filter((row) => !inFile.has(row));
-    return askWhichPerson(
-      ask,
-      person,
-      candidates,
-      candidates.find((row) => row.email !== null && row.email === person.email),
-    );
+    return askWhichPerson(ask, person, candidates);
   };
 }
 
@@ -218,7 +211,6 @@ function decide(held: Held, entry: Entry, ask: Ask): Decision {
       { value: 'keep', label: personWords.keepRecorded },
       { value: 'update', label: personWords.takeFile },
     ],
-    released: isActive(held) ? 'keep' : 'update',
   };
   if (ask(question, personLabel(held)) === 'update') return given;
   return state === 'cancelled' ? words.stillListed : isActive(held) ? 'unchanged' : words.cancelledSince;

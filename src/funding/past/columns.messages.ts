@@ -77,12 +77,12 @@ const traits: Partial<Record<FieldName, Partial<TargetField>>> = {
   paidOn: { type: 'date', decides: true, repeats: true },
   isPaid: {
     decides: true,
-    vocabulary: { ...closedVocabulary(optionsOf(valueNames.isPaid), paymentStateOf), released: 'unpaid' },
+    vocabulary: closedVocabulary(optionsOf(valueNames.isPaid), paymentStateOf),
   },
   status: {
     decides: true,
     repeats: true,
-    vocabulary: { ...closedVocabulary(optionsOf(valueNames.status), statusOf), released: 'granted' },
+    vocabulary: closedVocabulary(optionsOf(valueNames.status), statusOf),
   },
   instrument: { decides: true, vocabulary: closedVocabulary(optionsOf(valueNames.instrument), kindOf) },
   currency: {

@@ -135,7 +135,7 @@ onEmpty(
     const payment = sorbel?.entries.find((one) => one.kind === 'past_payment');
     assert.deepEqual([payment?.day, payment?.act.includes(storedWords.undated)], ['2024-03-14', true]);
 
-    // A program sends the released fields. It leaves out the payments here, and cannot name the status.
+    // A program leaves out the payments here, and does not mention the status.
     const columns = await upload(
       manager,
       `${heading};Statut\nAlpha;Essai;5000;03/04/2024;5000;05/04/2024;Accordée\nBêta;Essai;7000;03/04/2024;;;Refusée`,
@@ -147,7 +147,7 @@ onEmpty(
       c3: 'day',
       c4: '',
       c5: '',
-      c6: '',
+      dates: 'day-first',
     });
     const seen = shown.root.querySelector('input[name=seen]')?.getAttribute('value') ?? '';
     says(await manager.post(`${shown.path}/application`, { seen }), 200);

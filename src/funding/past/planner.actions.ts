@@ -323,7 +323,7 @@ class Planner {
   }
 
   #askLike(row: AwardRow, like: KnownAward): string | undefined {
-    const { isSamePurpose, isSameDay, isSameAmount, reference } = compare(row, like);
+    const { isSamePurpose, isSameDay, reference } = compare(row, like);
     const isUnlisted = like.recorded !== null && like.rows.length === 0;
     const isChanged = row.cents !== amountOf(like);
     // The row gives the recorded award anew: adding its amount would count the award twice.
@@ -335,11 +335,7 @@ class Planner {
       'same',
       'skip',
     ];
-    // Earlier releases knew a row by its day, its amount, and its reference or else its purpose.
-    const isNamed = reference === 'same' || (isSamePurpose && reference === 'unknown');
-    const isDoubled = isSameDay && (isSameAmount ? isNamed : isUnlisted && isSamePurpose && isNamed);
-    const question = awardQuestions.like(row, like, amountOf(like), answers);
-    return this.#file.ask({ ...question, released: isDoubled ? 'skip' : 'another' });
+    return this.#file.ask(awardQuestions.like(row, like, amountOf(like), answers));
   }
 
   #payments(row: AwardRow, awardedOn: string): Move[] | RowFault {

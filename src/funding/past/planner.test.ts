@@ -80,18 +80,14 @@ const twins = scdl(`${alpha};;;;A1`, `${alpha};;;;A2`, `${alpha};;;;A2`);
 const cases: readonly (readonly [file: string, result: readonly string[], answers?: Answers])[] = [
   [withoutSirets, ['? without-siret']],
   [withoutSirets, both, { 'without-siret': 'without' }],
-  [withoutSirets, [], { asks: '' }],
   [withoutDays, ['? filled-column-day']],
   [withoutDays, [granted], { 'filled-column-day': '6' }],
-  [withoutDays, [], { asks: '' }],
   [list(';Dispositif aide', 'Alpha;;5000;14/03/2024;Essai'), [granted], { 'filled-column-purpose': '4' }],
   [withPeriod, ['? payment-period']],
   [withPeriod, both, { 'payment-period': 'use' }],
-  [withPeriod, [granted], { asks: '' }],
   [twins, ['? row-ids']],
   [twins, [granted, granted], { 'row-ids': 'separate' }],
   [twins, [granted], { 'row-ids': 'ignored' }],
-  [twins, [granted], { asks: '' }],
   [scdl(`${alpha};;D-1;;A1`, `${alpha};;D-1;;A2`), [granted, granted], { 'row-ids': 'separate' }],
   [scdl(`${alpha};X1;;;A1`, 'Alpha;Essai;6000;20240314;X1;;;A2'), ['? without-siret', '? row-ids']],
   ['rejected-requests.csv', ['Fauvarque +12000 2024-04-19']],
@@ -146,7 +142,7 @@ const cases: readonly (readonly [file: string, result: readonly string[], answer
     ['Alpha +5000 2024-04-15 paid 5000 2024-04-15'],
     { 'partial-day': 'last' },
   ],
-  [list('', 'Alpha;Essai;5000;2024'), [], { asks: '' }],
+  [list('', 'Alpha;Essai;5000;2024'), ['? partial-day']],
   ['360giving.csv', ['Larkfield +20000 2024-03-14']],
   ['unseen-outcomes.csv', ['? column']],
   ['unseen-outcomes.csv', ['? value:Feu vert', '? value:Retoqué'], { column: 'status' }],
@@ -194,14 +190,13 @@ const cases: readonly (readonly [file: string, result: readonly string[], answer
     [`${granted} -1000 2025-09-14`],
     { like: 'amendment' },
   ],
-  [list('', alpha, 'Alpha;Essai;2000;14/09/2024'), [granted, 'Alpha +2000 2024-09-14'], { asks: '' }],
-  [list(';Instrument', `${alpha};`), [granted], { asks: '' }],
+  [list('', alpha, 'Alpha;Essai;2000;14/09/2024'), [granted, 'Alpha +2000 2024-09-14'], { like: 'another' }],
+  [list(';Instrument', `${alpha};`), ['? instrument']],
 
   [list(';Versé', `${alpha};2000`, `${beta};7000`), ['? undated']],
   [list(';Paid to date', `${alpha};2000`), [`${granted} paid 2000 2024-03-14?`], { undated: 'award' }],
   [list(';Versé', `${alpha};2000`), [granted], { undated: 'without' }],
   [list(';Versé', `${alpha};2000`, `${beta};`), ['Bêta +7000 2024-03-14'], { undated: 'skip' }],
-  [list(';Versé', `${alpha};2000`), [], { asks: '' }],
   [list(payment, `${alpha};2000;2024`), ['? undated']],
   [list(';Statut', `${alpha};Versée`), [`${granted} paid 5000 2024-03-14?`], { 'paid-without-day': 'paid' }],
   [stages, [`${granted} paid 2000 2024-04-20`], { undated: 'without' }],
@@ -216,7 +211,6 @@ const cases: readonly (readonly [file: string, result: readonly string[], answer
   [list(';Taux;Durée (mois)', `${alpha};2%;60`), ['? instrument'], { column: 'ignored' }],
   [list(';Durée', `${alpha};60`), ['Alpha loan +5000 2024-03-14'], { instrument: 'loan' }],
   [list(';Durée', `${alpha};60`, `${beta};`), ['? instrument', '? instrument']],
-  [list(';Durée', `${alpha};60`), [granted], { asks: '' }],
   [list(';Durée du projet', `${alpha};12`), [granted]],
   [
     list(';Statut', `${alpha};à rembourser sur 5 ans`),
@@ -236,7 +230,6 @@ const cases: readonly (readonly [file: string, result: readonly string[], answer
   ],
   [list(`${payment};Statut`, `${alpha};5000;15/04/2024;Virement rejeté`), [granted]],
   [list(`${payment};Statut`, `${alpha};5000;15/04/2024;Rejeté`), [granted], { payment: 'not_made' }],
-  [list(`${payment};Statut`, `${alpha};5000;15/04/2024;Rejeté`), [], { asks: '' }],
   [list(`${payment};Statut du paiement`, `${alpha};5000;15/04/2024;En attente`), ['? payment']],
   [list(';Payé le;Transfer status', `${alpha};15/04/2024;Bounced`), [granted]],
 
@@ -349,7 +342,6 @@ test('a later file is asked once about an award that it amends on several rows',
     'Alpha +2000 2024-03-14 paid 1500 2024-05-15 paid 3500 2024-06-15',
   ]);
   assert.deepEqual(await resultOf(file, { like: 'skip' }, books), []);
-  assert.deepEqual(await resultOf(file, { asks: '' }, books), []);
 });
 
 test('a later file adds a payment without a date only once it is answered', async () => {
@@ -383,7 +375,6 @@ test('awards in Pacific francs are converted, and running totals are asked about
   const titled = `Montants cumulés\n${list('', alpha)}`;
   assert.deepEqual(await resultOf(titled), ['? total']);
   assert.deepEqual(await resultOf(titled, { total: 'yes' }), []);
-  assert.deepEqual(await resultOf(titled, { asksAmounts: '' }), [granted]);
 });
 
 test('a doubtful beneficiary is asked about, unless the SIRENs or an earlier form decide', async () => {
@@ -393,7 +384,6 @@ test('a doubtful beneficiary is asked about, unless the SIRENs or an earlier for
   assert.deepEqual((await tried(file)).open, ['organisation']);
   assert.equal(await units({ organisation: 'tarvelo' }), 1);
   assert.equal(await units({ organisation: '+' }), 2);
-  assert.deepEqual((await tried(file, { asksChanges: '' })).open, []);
   const rows = ['Tarvelo;Essai;5000;14/03/2024;901979211', 'Groupe Tarvelo;Four;9000;14/03/2025;200040715'];
   assert.deepEqual((await tried(list(';SIREN', ...rows))).open, []);
 });
@@ -425,7 +415,6 @@ test('awards to unnamed people have a beneficiary each, and are not imported twi
   const twice = list('', row, row);
   assert.deepEqual(await resultOf(twice), ['? unnamed']);
   assert.equal(await unitsOf(twice, { unnamed: 'separate' }), 2);
-  assert.equal((await tried(twice, { asks: '' })).items.length, 1);
   const awards = ['a', 'b'].map((id) => ({ ...recordedAward('Tiers anonymisé', storedWords.act), id }));
   assert.deepEqual(await resultOf(twice, { unnamed: 'separate' }, { awards }), []);
   assert.deepEqual(await resultOf(list('', row.replace('14/03', '14/05')), {}, { awards }), [

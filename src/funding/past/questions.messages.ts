@@ -1,4 +1,4 @@
-// What the import of awards asks about rows. `released` is what a program gets, since it cannot answer.
+// What the import of awards asks about rows.
 import type { Said } from '#kit/base/i18n.ts';
 import type { Cents } from '#kit/base/money.ts';
 import { plainWords } from '#kit/base/text.ts';
@@ -50,7 +50,6 @@ export const rowQuestions = {
       granted: { fr: 'Oui, elles sont attribuées', en: 'Yes, they were granted' },
       skip: skipRows,
     }),
-    released: 'granted',
   }),
   currency: {
     name: 'blank-currency',
@@ -59,7 +58,6 @@ export const rowQuestions = {
       en: 'Are the amounts without a currency in euros?',
     },
     options: optionsOf({ euro: { fr: 'Oui, en euros', en: 'Yes, in euros' }, skip: skipRows }),
-    released: 'euro',
   } as ImportQuestion,
   funder: (name: string): ImportQuestion => ({
     name: questionName('funder', plainWords(name)),
@@ -68,7 +66,6 @@ export const rowQuestions = {
       en: `The file names several funders. Do the awards of “${name || '—'}” belong to this fund?`,
     },
     options: optionsOf({ own: { fr: 'Oui, les importer', en: 'Yes, import them' }, skip: skipRows }),
-    released: 'own',
     remembered: true,
   }),
   instrument: (text: string | undefined): ImportQuestion => ({
@@ -83,7 +80,6 @@ export const rowQuestions = {
           en: 'Which instrument is it where the cell is blank?',
         },
     options: optionsOf({ ...instrumentNames, skip: skipRows }),
-    released: 'grant',
   }),
   instrumentByColumns: (headings: readonly string[], isFilled: boolean): ImportQuestion => ({
     name: questionName('instrument', ...headings.map(plainWords), String(isFilled)),
@@ -92,7 +88,6 @@ export const rowQuestions = {
       en: `Which instrument is it in the rows ${isFilled ? 'with' : 'without'} a value under “${headings.join('” or “')}”?`,
     },
     options: optionsOf({ ...instrumentNames, skip: skipRows }),
-    released: 'grant',
   }),
   withoutSiret: {
     name: 'without-siret',
@@ -108,8 +103,6 @@ export const rowQuestions = {
       without: { fr: 'Oui, les importer sans SIRET', en: 'Yes, import them without a SIRET' },
       skip: skipRows,
     }),
-    released: 'skip',
-    withoutChanges: 'skip',
   } as ImportQuestion,
   paymentPeriod: (heading: string): ImportQuestion => ({
     name: 'payment-period',
@@ -118,8 +111,6 @@ export const rowQuestions = {
       en: `Some awards have no award date. Use the first date under “${heading}”?`,
     },
     options: optionsOf({ use: { fr: 'Oui, prendre cette date', en: 'Yes, use that date' }, skip: skipRows }),
-    released: 'skip',
-    withoutChanges: 'skip',
   }),
   rowIds: (heading: string): ImportQuestion => ({
     name: 'row-ids',
@@ -131,8 +122,6 @@ export const rowQuestions = {
       separate: { fr: 'Oui, une aide par identifiant', en: 'Yes, one award for each identifier' },
       ignored: { fr: 'Non, ne pas tenir compte de cette colonne', en: 'No, ignore this column' },
     }),
-    released: 'ignored',
-    withoutChanges: 'ignored',
   }),
   unnamed: {
     name: 'unnamed',
@@ -144,8 +133,6 @@ export const rowQuestions = {
       separate: { fr: 'Oui, une aide par ligne', en: 'Yes, one award for each row' },
       same: { fr: 'Non, elles décrivent la même aide', en: 'No, they describe the same award' },
     }),
-    released: 'same',
-    withoutChanges: 'same',
   } as ImportQuestion,
   partialDay: {
     name: 'partial-day',
@@ -161,7 +148,6 @@ export const rowQuestions = {
       first: { fr: 'Au premier jour de l’année ou du mois', en: 'On the first day of the year or month' },
       skip: skipRows,
     }),
-    released: 'skip',
     remembered: true,
   } as ImportQuestion,
   undated: {
@@ -181,7 +167,6 @@ export const rowQuestions = {
       },
       skip: skipRows,
     }),
-    released: 'skip',
   } as ImportQuestion,
   paymentMade: (text: string, isOfRequest: boolean): ImportQuestion => ({
     name: questionName('payment', plainWords(text), String(isOfRequest)),
@@ -197,7 +182,6 @@ export const rowQuestions = {
       },
       skip: skipRows,
     }),
-    released: isOfRequest ? 'skip' : 'made',
   }),
   paid: (hasDay: boolean): ImportQuestion => ({
     name: hasDay ? 'paid-on-day' : 'paid-without-day',
@@ -215,7 +199,6 @@ export const rowQuestions = {
       unpaid: { fr: 'Aucun versement : tout reste dû', en: 'No payment: all is still due' },
       skip: skipRows,
     }),
-    released: hasDay ? 'skip' : 'unpaid',
   }),
   share: (row: Row): ImportQuestion => ({
     name: questionName('share', row.day, row.reference, plainWords(row.purpose)),
@@ -228,7 +211,6 @@ export const rowQuestions = {
       whole: { fr: 'Le total, à multiplier par la part', en: 'The total, to be multiplied by the share' },
       skip: skipRows,
     }),
-    released: 'own',
   }),
 } as const;
 
@@ -303,7 +285,6 @@ export const awardQuestions = {
       ),
       skip: { fr: 'Ne rien changer', en: 'Change nothing' },
     }),
-    released: 'skip',
   }),
   negative: (row: Row, choices: readonly Reduction[]): ImportQuestion => ({
     name: questionName('negative', row.line, row.key),
@@ -318,7 +299,6 @@ export const awardQuestions = {
       })),
       { value: 'skip', label: skipRow },
     ],
-    released: 'skip',
   }),
 } as const;
 

@@ -1,4 +1,4 @@
-// An import mails nobody unless its author asks. Released posts lack the field, and mail as they did.
+// An import mails nobody unless its author asks.
 import type { Lang, Said } from '../base/i18n.ts';
 import type { Form } from '../http/form.ts';
 import { choicesOf, type Question } from './questions.tsx';
@@ -16,5 +16,5 @@ export function notifyQuestion(label: Said, lang: Lang): Question {
 }
 
 export function notifies(form: Form): boolean {
-  return form.text('notify') !== 'no';
+  return form.text('notify') === 'yes';
 }

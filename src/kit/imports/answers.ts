@@ -6,7 +6,7 @@ import type { SheetHead } from '../tables/read-sheets.ts';
 import { columnLetters } from '../tables/sheet.ts';
 import { choiceFaultWords } from './messages.ts';
 import { headingsOf, withUnit } from './propose.ts';
-import { checksUnitsField, isFromProgram, shownField } from './questions.ts';
+import { shownField, skipsPage } from './questions.ts';
 import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from './target.ts';
 import { unitPowers } from './units.ts';
 import type { UnknownValue } from './values.ts';
@@ -23,12 +23,10 @@ export function questionFault(field: string, sentence: Said = choiceFaultWords.u
   return { field, sentence, isQuestion: true };
 }
 
-/** The faults to report. A question that the sent form did not show is none, except for a program. */
+/** The faults to report. A question that the sent page did not show is none. */
 export function reportedFaults(faults: readonly ChoiceFault[], sent: Form | undefined): ChoiceFault[] {
   const shown = new Set(sent?.text(shownField).split(' '));
-  return faults.filter(
-    ({ field, isQuestion }) => !isQuestion || isFromProgram(sent) || shown.has(field ?? ''),
-  );
+  return faults.filter(({ field, isQuestion }) => !isQuestion || skipsPage(sent) || shown.has(field ?? ''));
 }
 
 export function columnName({ index, heading }: Pick<ColumnChoice, 'index' | 'heading'>): string {
@@ -66,7 +64,7 @@ export function sentColumns(
     const { implausiblePower, ...settled } = { ...stated, power, currency, unitGiven };
     if (implausiblePower === undefined) return settled;
     if (sentPower === undefined) return { ...settled, implausiblePower };
-    return { ...settled, unitGiven: unitGiven || form.text(checksUnitsField) !== '' };
+    return { ...settled, unitGiven: true };
   });
 }
 

@@ -14,15 +14,7 @@ import { MappingTable } from './mapping-table.tsx';
 import { choiceWords, previewWords } from './messages.ts';
 import { LeftOut } from './preview-rows.tsx';
 import { QuestionField, UnitFields, ValueFields } from './question-fields.tsx';
-import {
-  asksAllRefusals,
-  asksAmountsField,
-  asksChangesField,
-  asksField,
-  asksRefusalsField,
-  checksUnitsField,
-  shownField,
-} from './questions.ts';
+import { shownField } from './questions.ts';
 import { isSuggested, openFaults, openValues, type Review } from './review.ts';
 import { SuggestionSummary } from './suggestion-summary.tsx';
 import { type ColumnChoice, noHeader } from './target.ts';
@@ -76,11 +68,6 @@ export function ChoicesForm(props: ChoicesFormProps & { readonly visit: Visit })
   const { target, sheet, choices } = review;
   const hidden = {
     ...props.form.hidden,
-    [asksField]: 'yes',
-    [asksAmountsField]: 'yes',
-    [asksRefusalsField]: asksAllRefusals,
-    [asksChangesField]: 'yes',
-    [checksUnitsField]: 'yes',
     [shownField]: openFaults(review)
       .flatMap(({ field, isQuestion }) => (isQuestion ? [field] : []))
       .join(' '),

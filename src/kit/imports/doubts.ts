@@ -125,7 +125,6 @@ export function askUnreadColumns(
       hint: questionWords.valuesSeen(examplesOf(cells)),
       options,
       suggested: removed(column) ? ignored : undefined,
-      released: ignored,
       remembered: true,
     });
     return answer === undefined || answer === ignored ? column : { ...column, field: answer };
@@ -192,8 +191,6 @@ export function askEmptyColumns(target: ImportTarget, chosen: Columns, ask: Ask,
         })),
         { value: ignored, label: questionWords.noOtherColumn },
       ],
-      released: ignored,
-      withoutChanges: ignored,
     });
     if (answer === undefined || answer === ignored) continue;
     columns = columns.map((one) => {
@@ -281,7 +278,7 @@ async function dateNotation(
   if (example === undefined) return undefined;
   const order =
     (await shownBy(dateOrderIn, cells)) ??
-    ask({ name: 'dates', remembered: true, released: 'day-first', ...questionWords.dateOrder(example) });
+    ask({ name: 'dates', remembered: true, ...questionWords.dateOrder(example) });
   return order === 'day-first' || order === 'month-first' ? { order } : undefined;
 }
 
@@ -289,7 +286,6 @@ function askMark(example: string, ask: Ask): ',' | '.' | undefined {
   const answer = ask({
     name: 'decimals',
     remembered: true,
-    released: 'skip',
     ...questionWords.decimalMark(example),
   });
   return answer === ',' || answer === '.' ? answer : undefined;

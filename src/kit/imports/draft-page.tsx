@@ -39,6 +39,8 @@ interface Shown {
   /** The page asks for the preview, and does not show it. */
   readonly columnsOnly?: boolean;
   readonly sent?: Form | undefined;
+  /** Open questions are faults, although no columns were sent. */
+  readonly needsAnswers?: boolean;
   /** Why the import was just refused. */
   readonly refusals?: readonly FormRefusal<string>[];
   readonly after?: ComponentChildren;
@@ -50,7 +52,7 @@ export async function draftPage<Place, Open extends { readonly place: Place }, I
   visit: Visit,
   { place }: Open,
   { review, sheets, plan: planned }: PlannedDraft<Item>,
-  { fileName, path, hidden, columnsOnly, sent, refusals = [], after }: Shown,
+  { fileName, path, hidden, columnsOnly, sent, needsAnswers, refusals = [], after }: Shown,
 ): Promise<Response> {
   const { lang } = visit;
   const w = inLang(previewWords, lang);
@@ -65,7 +67,7 @@ export async function draftPage<Place, Open extends { readonly place: Place }, I
   );
   const faults: ChoiceFault[] = [
     ...refused.map(({ code }) => ({ field: null, sentence: { fr: code, en: code } })),
-    ...(hasColumns(sent) ? openFaults(review) : review.faults),
+    ...(hasColumns(sent) || needsAnswers ? openFaults(review) : review.faults),
     ...(plan?.blocked ? [{ field: null, sentence: plan.blocked }] : []),
   ];
   const onlyRefuses = plan?.mailRefusals !== undefined && plan.items.length === 0;

@@ -239,7 +239,6 @@ export const personWords = {
       { value: 'no', label: { fr: 'Non, ne pas les importer', en: 'No, do not import them' } },
       { value: 'yes', label: { fr: 'Oui, les ajouter de nouveau', en: 'Yes, add them again' } },
     ],
-    released: 'yes',
   },
   keepRecorded: { fr: 'Garder ce qui est enregistré', en: 'Keep what is recorded' },
   takeFile: { fr: 'Prendre ce que dit le fichier', en: 'Use what the file says' },

@@ -73,7 +73,7 @@ export function askTitleYear(titles: readonly string[], chosen: number, ask: Ask
     { value: stated, label: words.titleYear(stated) },
     { value: given, label: { fr: given, en: given } },
   ];
-  return Number(ask({ name: 'year-of-title', label: words.year, options, unasked: given }) ?? given);
+  return Number(ask({ name: 'year-of-title', label: words.year, options }) ?? given);
 }
 
 function holdsFigures(target: ImportTarget, column: Pick<ColumnChoice, 'field'>): boolean {
@@ -140,7 +140,6 @@ export function askRunningTotals(
         { value: 'no', label: words.keep },
       ],
       suggested: isLeftOut ? 'yes' : undefined,
-      unasked: isLeftOut ? undefined : 'no',
     });
     return answer === 'yes' ? { index, heading, keep, field: null } : { ...column, field };
   });

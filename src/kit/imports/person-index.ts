@@ -59,7 +59,6 @@ export function askWhichPerson<Row extends Person & { readonly id: string }>(
   ask: Ask,
   person: Person,
   candidates: readonly Row[],
-  released?: Row,
 ): Row | undefined {
   if (candidates.length === 0) return undefined;
   const shown = candidates.slice(0, 10);
@@ -70,7 +69,6 @@ export function askWhichPerson<Row extends Person & { readonly id: string }>(
       ...shown.map((row) => ({ value: row.id, label: personWords.samePerson(personLabel(row)) })),
       { value: 'other', label: personWords.otherPerson },
     ],
-    released: released?.id ?? 'other',
   });
   return shown.find((row) => row.id === answer);
 }

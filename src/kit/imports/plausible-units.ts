@@ -1,7 +1,5 @@
 // Amounts that cannot be in the unit that their file states, such as a round of 7 under « Total Funding (EUR) ».
 import { numberIn } from '../base/parse-number.ts';
-import type { Form } from '../http/form.ts';
-import { checksUnitsField } from './questions.ts';
 import type { ColumnChoice, TargetField } from './target.ts';
 
 const smallestLarge = 1_000;
@@ -28,15 +26,9 @@ export function isImplausible(
   return Boolean(isLarge || isLargeInEuros) && most((size) => size < least);
 }
 
-/** Leaves each implausible unit to be chosen. A form of an earlier release cannot answer, and keeps the unit that the file states. */
-export function withoutImplausibleUnits(
-  columns: readonly ColumnChoice[],
-  form: Form | undefined,
-): ColumnChoice[] {
-  const isAsked = form?.text(checksUnitsField) !== '';
-  return columns.map((column) => {
-    const { implausiblePower, ...others } = column;
-    if (implausiblePower === undefined) return column;
-    return isAsked ? { ...column, power: null } : { ...others, power: implausiblePower };
-  });
+/** Leaves each implausible unit to be chosen. */
+export function withoutImplausibleUnits(columns: readonly ColumnChoice[]): ColumnChoice[] {
+  return columns.map((column) =>
+    column.implausiblePower === undefined ? column : { ...column, power: null },
+  );
 }

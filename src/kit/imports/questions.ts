@@ -25,16 +25,6 @@ export interface ImportQuestion {
   readonly suggested?: string | undefined;
   /** The suggestion is no guess, so the question is folded with those already answered. */
   readonly isFolded?: boolean;
-  /** What earlier releases did without asking. A program written for them, which cannot answer, still gets it. */
-  readonly released?: string;
-  /** For a question that came with `asksAmountsField`: the answer of a form without that field. */
-  readonly unasked?: string | undefined;
-  /** For a question that came with `asksChangesField`: the answer of a form without that field. */
-  readonly withoutChanges?: string | undefined;
-  /** For a suggestion that changed with `checksRowsField`: the answer of a form without that field. */
-  readonly withoutChecks?: string | undefined;
-  /** For a question that came with `checksUnitsField`: the answer of a form without that field. */
-  readonly withoutUnitChecks?: string | undefined;
   /** The answer of a sent form that did not show this question. */
   readonly ifNotShown?: string | undefined;
   /** The answer serves the next file with the same headings. Not for a question about some rows. */
@@ -55,34 +45,14 @@ export type Ask = (question: ImportQuestion, example?: string) => string | undef
 
 type Answers = Readonly<Record<string, string>>;
 
-/** Sent by every form of an import. A form without it comes from a program written for an earlier release. */
-export const asksField = 'asks';
-/** Sent by the forms that ask about running totals, a title's year and the new companies of a list of rounds. */
-export const asksAmountsField = 'asksAmounts';
-/** Sent by the forms that ask who refuses mail. */
-export const asksRefusalsField = 'asksRefusals';
-/** Its value in the forms that also ask about columns with an unknown heading. Release 0.9 sent `yes`. */
-export const asksAllRefusals = 'all';
-/** Sent by the forms that ask which list a file replaces, and about doubtful names, contradicting towns, closed companies and schools. */
-export const asksChangesField = 'asksChanges';
-/**
- * Sent by the forms that check names, places, links and repeated rounds, and kept with the answers. A post without it gets the
- * suggestions and the result of release 0.8.
- */
-export const checksRowsField = 'checksRows';
-/** Sent by the forms that ask about amounts that are implausible in the unit that their file states. */
-export const checksUnitsField = 'checksUnits';
-/** Sent by the form: the fields of the open questions that it showed. */
+/** Sent by the pages: the fields of the open questions that they showed. */
 export const shownField = 'shown';
 /** The option of a list that is not answered yet. */
 export const unanswered = '?';
 
-export function isFromProgram(form: Form | undefined): boolean {
-  return form !== undefined && form.text(asksField) === '';
-}
-
-export function asksEveryRefusal(form: Form | undefined): boolean {
-  return form === undefined || form.text(asksRefusalsField) === asksAllRefusals;
+/** No page was shown for this post, so a question that it leaves open is refused instead of shown next. */
+export function skipsPage(form: Form | undefined): boolean {
+  return form !== undefined && form.values[shownField] === undefined;
 }
 
 /** A form field for a question about these rows or values, which keeps its name when rows move. */
@@ -131,11 +101,6 @@ export class Questions {
       this.#form?.values[name],
       this.#made[name],
       question.remembered ? this.#earlier[name] : undefined,
-      this.#form?.text(asksAmountsField) === '' ? question.unasked : undefined,
-      this.#form?.text(asksChangesField) === '' ? question.withoutChanges : undefined,
-      isFromProgram(this.#form) ? question.released : undefined,
-      this.#form?.text(checksRowsField) === '' ? question.withoutChecks : undefined,
-      this.#form?.text(checksUnitsField) === '' ? question.withoutUnitChecks : undefined,
       this.#form?.text(shownField).split(' ').includes(name) === false ? question.ifNotShown : undefined,
     ]
       .map((answer) => (question.isDay ? dayOf(answer) : answer))

@@ -99,14 +99,7 @@ test('an open question is a fault only if the form showed it, or for a program',
   const faults = [questionFault('dates'), questionFault('paid'), { field: 'c0', sentence: said('twice') }];
   const reported = (sent) =>
     reportedFaults(faults, formOf(new URLSearchParams(sent))).map(({ field }) => field);
-  assert.deepEqual(reported({ asks: 'yes', shown: '' }), ['c0']);
-  assert.deepEqual(reported({ asks: 'yes', shown: 'year dates' }), ['dates', 'c0']);
+  assert.deepEqual(reported({ shown: '' }), ['c0']);
+  assert.deepEqual(reported({ shown: 'year dates' }), ['dates', 'c0']);
   assert.deepEqual(reported({}), ['dates', 'paid', 'c0']);
-});
-
-test('a program gets the order of dates of earlier releases, and no new question', async () => {
-  const { open, items } = await tried('Nom;Montant;Date;Zorg\nLise;5;03/04/2024;Blip\nMalo;6;;Blop', {
-    asks: '',
-  });
-  assert.deepEqual([open, items], [[], ['Lise 500 2024-04-03', 'Malo 600']]);
 });

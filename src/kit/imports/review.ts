@@ -1,6 +1,5 @@
 // Takes a file's columns as they were suggested, stored or sent, and works out what is left to ask.
 
-import { withFewerRepeats } from '../base/sequence.ts';
 import type { Form } from '../http/form.ts';
 import { isSummaryRow } from '../tables/layout.ts';
 import { sheetFaultSentence } from '../tables/messages.ts';
@@ -23,7 +22,7 @@ import { markPacificFrancs } from './pacific-francs.ts';
 import { askRunningTotals, requiredFields, withStatedYears } from './periods.ts';
 import { withoutImplausibleUnits } from './plausible-units.ts';
 import { likeness, sampleRows, withUnit } from './propose.ts';
-import { asksEveryRefusal, asksRefusalsField, isFromProgram, Questions } from './questions.ts';
+import { Questions, skipsPage } from './questions.ts';
 import { type ChosenRows, rowFilter } from './rows.ts';
 import { withSuggestions } from './suggestions.ts';
 import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from './target.ts';
@@ -56,8 +55,6 @@ export interface Given {
   readonly earlier?: readonly Choices[];
   /** The answers of the list's last version, which the page shows as suggestions. */
   readonly carried?: Choices['answers'];
-  /** Unknown values are left out and reported, without asking. */
-  readonly skipsValues?: boolean;
 }
 
 export function hasColumns(form: Form | undefined): form is Form {
@@ -85,15 +82,21 @@ async function settledFields(
   const { headerLine } = choices;
   const headings = choices.columns.map((one) => one.heading);
   const guessed = hasColumns(form) ? guessFields(target, headings, sampleRows(sheet, headerLine)) : [];
-  // A program cannot choose a field that its release did not have, and a refusal must not become an award for that.
+  const isDeciding = (index: number): boolean => {
+    const { decides, hides, type } = fieldOf(target, { field: guessed[index] ?? null }) ?? {};
+    return Boolean(decides || hides) && type !== 'amount' && type !== 'date';
+  };
+  // A status, a kind or a currency that a post does not mention is read as suggested: a refusal must not become an award.
   const sent = choices.columns.map((column) => {
     const field = fieldOf(target, { field: guessed[column.index] ?? null });
     const isFree = field?.repeats || !choices.columns.some((one) => one.field === field?.name);
-    const isFigure = field?.type === 'amount' || field?.type === 'date';
-    const isAdded = isFromProgram(form) && column.field === null && field?.decides && isFree && !isFigure;
-    return isAdded ? { ...column, field: field.name } : column;
+    const isUnmentioned = form?.values[`c${column.index}`] === undefined;
+    return field && isUnmentioned && isFree && isDeciding(column.index)
+      ? { ...column, field: field.name }
+      : column;
   });
-  const removed = ({ index }: ColumnChoice): boolean => Boolean(guessed[index]);
+  const removed = ({ index }: ColumnChoice): boolean =>
+    Boolean(guessed[index]) && !(skipsPage(form) && isDeciding(index));
   const titles = textsAround(sheet, headerLine);
   const complete = askMissingColumns(
     { ...target, required: requiredFields(target, sent, titles) },
@@ -102,8 +105,7 @@ async function settledFields(
     rows,
   );
   const asking = {
-    ask: form?.text(asksRefusalsField) === '' || isFromProgram(form) ? null : ask,
-    asksAll: asksEveryRefusal(form),
+    ask,
     isSuggested: (question: string): boolean => !hasColumns(form) && answers[question] === undefined,
   };
   const withRefusals = await withMailRefusals(target, complete, rows, asking);
@@ -111,7 +113,7 @@ async function settledFields(
   const hasNewRefusals = answered.some((one) => one.field === mailRefusalField.name && !one.refusals);
   const named = hasNewRefusals ? await withMailRefusals(target, answered, rows, asking) : answered;
   const isGuessed = ({ index, field }: ColumnChoice): boolean =>
-    !isFromProgram(form) && (!hasColumns(form) || guessed[index] === field);
+    !hasColumns(form) || guessed[index] === field;
   const single = askDoubledColumns(target, named, ask, isGuessed);
   const columns = askRunningTotals(target, target.askFields?.(single, rows, ask) ?? single, {
     titles,
@@ -134,7 +136,7 @@ export function isSuggested(
   return value.isAsked ?? (!field?.vocabulary?.read && !field?.creates);
 }
 
-/** What a sent form left open: half a filter, or unknown values that it did not show and that would get a default. */
+/** What a sent form left open: half a filter, or unknown values that its page did not show and that would get a default. */
 function formFaults(
   form: Form,
   target: ImportTarget,
@@ -148,31 +150,14 @@ function formFaults(
   const unseen = unknown.find(
     (one) => form.values[valueField(one)] === undefined && isSuggested({ target, choices }, one),
   );
-  if (unseen) faults.push(questionFault(valueField(unseen), choiceFaultWords.newValues));
+  if (unseen && !skipsPage(form)) faults.push(questionFault(valueField(unseen), choiceFaultWords.newValues));
   return faults;
-}
-
-/** By column. A column with some known values is a real status: its other values wait for an answer, even from a program. */
-function releasedOptions(
-  target: ImportTarget,
-  columns: readonly ColumnChoice[],
-  rows: ChosenRows,
-): Map<number, string> {
-  return new Map(
-    columns.flatMap((column) => {
-      const vocabulary = fieldOf(target, column)?.vocabulary;
-      return vocabulary?.released === undefined ||
-        withFewerRepeats(rows.filled(column.index)).some(vocabulary.knows)
-        ? []
-        : [[column.index, vocabulary.released]];
-    }),
-  );
 }
 
 export async function reviewChoices(
   { target, sheet, choices: chosen }: Pick<Review, 'target' | 'sheet' | 'choices'>,
   read: () => Promise<ChosenRows>,
-  { form, made, earlier = [], carried, skipsValues = false }: Given,
+  { form, made, earlier = [], carried }: Given,
 ): Promise<Review> {
   const [all, faults] = await rowsOrFault(read);
   const rows = chosen.columns.some((one) => one.keep) ? await all.where(rowFilter(chosen.columns)) : all;
@@ -192,29 +177,20 @@ export async function reviewChoices(
     answers,
   );
   const settled = target.settle?.(fields, data, questions.ask) ?? fields;
-  const columns = await askNotation(target, withoutImplausibleUnits(settled, form), all, questions.ask);
+  const columns = await askNotation(target, withoutImplausibleUnits(settled), all, questions.ask);
   const answered = { ...chosen, columns, answers: { ...chosen.answers, ...questions.answers() } };
   const found = await unknownValues(target, answered, data, (value) =>
     Boolean(form?.values[valueField(value)] ?? made?.columns[value.column]?.values?.[value.key]),
   );
   const { unknown, choices: suggested } = withSuggestions(target, answered, found, { form, made, earlier });
-  const released = releasedOptions(target, isFromProgram(form) ? columns : [], data);
   const before = made ? [made, ...earlier] : earlier;
-  const choices = skipsValues
-    ? answered
-    : withValues(
-        target,
-        suggested,
-        unknown,
-        before,
-        (value) => form?.values[valueField(value)] ?? released.get(value.column),
-      );
+  const choices = withValues(target, suggested, unknown, before, (value) => form?.values[valueField(value)]);
   const doubled = columns
     .filter(({ field }) => questions.asked.some(({ name }) => name === doubleQuestion(field)))
     .map(({ index }) => `c${index}`);
   faults.push(...choiceFaults(target, choices).filter(({ field }) => !doubled.includes(field ?? '')));
   const isReadable = faults.length === 0 && questions.asked.every((one) => one.answer !== undefined);
-  if (hasColumns(form)) faults.push(...formFaults(form, target, choices, skipsValues ? [] : unknown));
+  if (hasColumns(form)) faults.push(...formFaults(form, target, choices, unknown));
   return {
     target,
     sheet,

@@ -68,7 +68,6 @@ function settle(
     return spellings.map(({ rank, ...value }, at): Settled => {
       const { suggestion } = value;
       const option = [sent(value), ...answers].find((one) => offered.has(one) || one === suggestion.option);
-      // A program answers only for the values that its release showed.
       const isDoubt = at === 0 && suggestion.isDoubtful && remembered.length === 0 && rank < valuesMax;
       if (isDoubt) doubts += 1;
       const isAsked =

@@ -48,8 +48,6 @@ export interface Vocabulary {
   readonly suggester?: Suggester;
   /** The option that a known value stands for. With it, every other value, a blank included, waits for an answer. */
   read?(text: string): string | undefined;
-  /** The option that a program gets, as in earlier releases, for a column of which no value is known. */
-  readonly released?: string;
   /** What leaving a value out does, where its rows are still imported. */
   readonly leaveOut?: Said;
 }
@@ -76,11 +74,13 @@ export interface TargetField {
   readonly holds?: ValueKind;
   /** It changes money, a seat or a payment, so a column that is not read and may hold it is asked about. */
   readonly decides?: boolean;
+  /** It keeps rows private, so its column is read even if a post does not mention it. */
+  readonly hides?: boolean;
   /** Amounts under 1,000 are usual, as dues are: their unit is not asked for. */
   readonly mayBeSmall?: boolean;
   /** Amounts under 1,000 are rare, as funding rounds are: the unit is asked for as soon as most are. */
   readonly isLarge?: boolean;
-  /** As `isLarge`, for the pages alone: a post of release 0.9 is not asked. */
+  /** Its unit is asked for if most amounts are under 1,000 €, even where the file states it. */
   readonly isLargeInEuros?: boolean;
   /** Tells the headings whose running total is what the field holds, such as « Versé à ce jour ». */
   expectsTotal?(heading: string): boolean;

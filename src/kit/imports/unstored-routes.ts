@@ -20,15 +20,7 @@ import { tableExtensions, tableUpload } from '../tables/upload.ts';
 import { applyDraft, type Draft, planHash, type ReadDraft, readDraft } from './draft.ts';
 import { draftPage, withPlan } from './draft-page.tsx';
 import { importRefusals, uploadWords } from './messages.ts';
-import {
-  asksAllRefusals,
-  asksAmountsField,
-  asksChangesField,
-  asksField,
-  asksRefusalsField,
-  checksUnitsField,
-  isFromProgram,
-} from './questions.ts';
+import { shownField, skipsPage } from './questions.ts';
 import { openFaults, type Review } from './review.ts';
 import type { ImportResult, ImportSpec } from './spec.ts';
 import { readTableBytes, readTableUpload } from './upload.ts';
@@ -49,8 +41,8 @@ export interface UnstoredImportSpec<Place, Item, Event>
   readonly takesPaste?: boolean;
   /** Keeps only the part of a large file that concerns this place. */
   reduce?(visit: Visit, place: Place, bytes: Uint8Array, sent: Form): ImportResult<Uint8Array>;
-  /** Hidden fields that a program of an earlier release reads in the preview. */
-  releasedFields?(place: Place, review: Review): Readonly<Record<string, string>>;
+  /** Hidden fields that a program reads in the preview and sends to confirm it. Null while it must first answer a question. */
+  programFields?(place: Place, review: Review): Readonly<Record<string, string>> | null;
   /** Where to go once it is imported. `added` is what `apply` answered. */
   next(open: UnstoredImport<Place>, added: readonly string[], sent: Form): string;
 }
@@ -95,12 +87,13 @@ async function draw<Place, Item, Event>(
   const carried = fieldsOf(spec.page(visit, place).questions, visit.lang)
     .filter(({ name }) => !asked.has(name) && sent.text(name) !== '')
     .map(({ name }) => [name, sent.text(name).slice(0, 200)]);
-  const released = isFromProgram(sent) ? spec.releasedFields?.(place, read.review) : {};
+  const forProgram = skipsPage(sent) ? spec.programFields?.(place, read.review) : null;
   return draftPage(spec, visit, draft.open, planned, {
     fileName,
     path: `${spec.path(place)}/${spec.names.post}`,
-    hidden: { ...Object.fromEntries(carried), ...released, file: packed, fileName },
+    hidden: { ...Object.fromEntries(carried), ...forProgram, file: packed, fileName },
     sent,
+    needsAnswers: skipsPage(sent) && !forProgram,
     refusals,
   });
 }
@@ -130,13 +123,7 @@ function uploadForm<Place, Item, Event>(spec: UnstoredImportSpec<Place, Item, Ev
             : []),
           ...(shown.questions ?? []),
         ],
-        hidden: {
-          [asksField]: 'yes',
-          [asksAmountsField]: 'yes',
-          [asksRefusalsField]: asksAllRefusals,
-          [asksChangesField]: 'yes',
-          [checksUnitsField]: 'yes',
-        },
+        hidden: { [shownField]: '' },
         button: w.next,
         data: { turbo: 'false' },
       };
@@ -250,7 +237,7 @@ export async function importUnpreviewed<Place, Item, Event>(
   return answer.status === 200 ? refused(answer) : answer;
 }
 
-/** The upload at `path`, and the page's form below it. Give `post` where that address also takes a released form. */
+/** The upload at `path`, and the page's form below it. Give `post` where that address also takes a file without a preview. */
 export function unstoredImportRoutes<Place, Item, Event>(
   path: string,
   gate: Gate,

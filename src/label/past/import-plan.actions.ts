@@ -90,13 +90,11 @@ function askLike(
     en: say('en'),
   });
   const answers = like.line ? (['replace', 'another', 'skip'] as const) : (['another', 'skip'] as const);
-  const isSameKey = labelKey(label.title, label.date) === labelKey(like.title, like.date);
   return file.ask({
     name: questionName('like', label.line, label.slug),
     label: both((lang) => likeWords.question[lang](label.title, label.line, described(label, context, lang))),
     hint: both((lang) => likeWords.hint[lang](like.line ?? 0, described(like, context, lang))),
     options: answers.map((value) => ({ value, label: likeWords[value] })),
-    released: isSameKey ? 'skip' : 'another',
   });
 }
 

@@ -56,7 +56,7 @@ const cases: readonly (readonly [file: string, result: readonly string[], answer
   [twice, ['? like']],
   [twice, ['armor-2019 2019 2024'], { like: 'replace' }],
   [twice, ['armor-2019 2019 2022', 'armor-2019-2 2019 2024'], { like: 'another' }],
-  [twice, ['armor-2019 2019 2022'], { asks: '' }],
+  [twice, ['armor-2019 2019 2022'], { like: 'skip' }],
   ['Nom;Année\nIroise;2019\nIroise;2023', ['iroise-2023 2023']],
   ['Nom;Année;Fin\nIroise;2019;2025', ['? like']],
   ['Nom;Année;Fin\nIroise;2019;2025', [], { like: 'skip' }],

@@ -42,7 +42,6 @@ function askMerges(
       label: { fr: fr(same.name, other.name), en: en(same.name, other.name) },
       options: yesOrNo,
       suggested: 'yes',
-      released: 'no',
     });
     return answer === 'yes'
       ? [[line, { kind: 'same', territory: { id: same.id, name: same.name }, other, since: null }]]
@@ -96,7 +95,6 @@ function askSuccessions(
       hint: territoryLinkWords.succeededHint,
       options: [...yesOrNo, { value: 'later', label: territoryLinkWords.later }],
       suggested: proposed.isLikely ? 'yes' : 'later',
-      released: 'later',
     });
     if (answer === 'later') return [];
     const link =

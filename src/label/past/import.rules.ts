@@ -100,7 +100,6 @@ const blankStatusQuestion: ImportQuestion = {
     { value: 'granted', label: { fr: 'Oui, ils sont attribués', en: 'Yes, they were awarded' } },
     { value: 'skip', label: { fr: 'Ne pas importer ces lignes', en: 'Do not import these rows' } },
   ],
-  released: 'granted',
 };
 
 /** A blank, or a word that is said of requests and of labels alike. The plan asks about it. */
@@ -194,13 +193,10 @@ const ownFields: ImportTarget['fields'] = [
     headings: ['statut', 'état', 'décision', 'avis', 'résultat', 'status', 'outcome'],
     decides: true,
     repeats: true,
-    vocabulary: {
-      ...closedVocabulary(
-        Object.entries(statusNames).map(([value, label]) => ({ value, label })),
-        statusOf,
-      ),
-      released: 'granted',
-    },
+    vocabulary: closedVocabulary(
+      Object.entries(statusNames).map(([value, label]) => ({ value, label })),
+      statusOf,
+    ),
   },
   {
     name: 'carrier',

@@ -55,7 +55,6 @@ export function askTerritories(
         ...choices.map(optionOf),
       ],
       suggested: proposed ? optionOf(proposed).value : alike.length === 0 ? another : undefined,
-      ...(misspelt && { released: another }),
       isFolded: found !== undefined || known.length + alike.length === 0,
       remembered: !found && alike.length > 0,
     });

@@ -47,7 +47,6 @@ function askAddsUp(
       { value: 'replace', label: spreadsheetWords.replace },
     ],
     suggested,
-    released: suggested ?? 'replace',
   });
   return answer === 'add';
 }

@@ -15,8 +15,6 @@ export function askWhichName(ask: Ask, name: string, { actor, candidates }: Foun
       ...names.map((one) => ({ value: nameKey(one), label: { fr: one, en: one } })),
       { value: '+', label: { fr: 'Une autre organisation', en: 'A different organisation' } },
     ],
-    released: '+',
-    withoutChanges: '+',
   });
   return names.find((one) => nameKey(one) === answer) ?? name;
 }

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
+import { questionName } from '#kit/imports/questions.ts';
 import { openLink } from '../../../test/harness/claim-steps.ts';
 import { addFact, importFacts, sendFacts } from '../../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList, someSource } from '../../../test/harness/import-steps.ts';
@@ -101,7 +102,8 @@ Alpha;2022;;Série A;;
 Alpha;2023;1;Subvention;;
 Inconnue;2023;1;;;
 `;
-    const preview = await sendFacts(lead, file, { asks: '' });
+    const answers = { newCompanies: 'no', [questionName('column', 'couleur')]: 'ignored' };
+    const preview = await sendFacts(lead, file, answers);
     assert.match(
       preview.text,
       /Colonnes non importées : F Couleur.*Nouveau 5 Erreurs 1.*6 Inconnue Aucune organisation/,

@@ -5,7 +5,7 @@ import { mostly, samplesOf } from '#kit/imports/column-values.ts';
 import { reducedField } from '#kit/imports/guess.ts';
 import { mailRefusalField } from '#kit/imports/mail-refusals/columns.ts';
 import { yearsOfHeading } from '#kit/imports/periods.ts';
-import type { Ask, ImportQuestion } from '#kit/imports/questions.ts';
+import type { Ask } from '#kit/imports/questions.ts';
 import {
   type Choices,
   type ColumnChoice,
@@ -198,19 +198,16 @@ export const kindWords = {
 } as const;
 
 /** The kind of other rows says nothing of these. Where over nine in ten of those are schools or the like, even a company is not assumed. */
-function suggestedDefault(
-  nameHeading: string,
-  cells: readonly string[],
-): Pick<ImportQuestion, 'suggested' | 'withoutChecks'> {
+function suggestedDefault(nameHeading: string, cells: readonly string[]): string | undefined {
   const kindByCell = new Map(
     [...new Set(cells)].map((cell) => [cell, readKind(cell) ?? suggestedKind(cell)]),
   );
   const known = cells.flatMap((cell) => kindByCell.get(cell) || []);
-  if (known.length === 0) return { suggested: suggestedKind(nameHeading) || unknownSizeKind.code };
+  if (known.length === 0) return suggestedKind(nameHeading) || unknownSizeKind.code;
   const companies = known.filter((code) => companyKinds.some((kind) => code.startsWith(kind)));
-  if (companies.length * 10 >= known.length || known.length === cells.length)
-    return { suggested: unknownSizeKind.code };
-  return companies.length > 0 ? { withoutChecks: unknownSizeKind.code } : {};
+  return companies.length * 10 >= known.length || known.length === cells.length
+    ? unknownSizeKind.code
+    : undefined;
 }
 
 /** Asks for the kind of the rows that give none. */
@@ -228,8 +225,7 @@ function askKind(target: ImportTarget, columns: readonly ColumnChoice[], rows: S
       ...Object.entries(kinds).map(([value, label]) => ({ value, label })),
       { value: '', label: kindWords.noKind },
     ],
-    ...suggestedDefault(name?.heading ?? '', cells.slice(0, 1000)),
-    released: '',
+    suggested: suggestedDefault(name?.heading ?? '', cells.slice(0, 1000)),
   });
 }
 

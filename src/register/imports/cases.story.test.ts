@@ -111,7 +111,6 @@ onPeople(
     const columns = await beginImport(lead, 'Nom;Création\nVélorix;03/04/2012');
     assert.equal((await checkColumns(lead, columns)).status, 422);
     assert.deepEqual(datesIn(await checkColumns(lead, columns, { dates: 'day-first' })), ['3 avril 2012']);
-    assert.deepEqual(datesIn(await checkColumns(lead, columns, { asks: '' })), ['3 avril 2012']);
     const chosen = await checkColumns(lead, columns, { kind: 'sme', d1: 'month-first' });
     assert.deepEqual(datesIn(chosen), ['4 mars 2012']);
     await confirmImport(lead, chosen);
@@ -137,7 +136,10 @@ onPeople('an amount takes the unit of its heading, and the preview shows it as s
   assert.deepEqual(amounts(await judgeList(lead, 'Nom;CA 2013\n;k€\nAlpha;850')), ['850 000']);
   const ambiguous = await judgeList(lead, 'Nom;CA 2013 (k€)\nAlpha;1,275');
   assert.deepEqual(amounts(await checkColumns(lead, ambiguous, { decimals: ',' })), ['1 275']);
-  assert.match((await checkColumns(lead, ambiguous, { asks: '' })).text, /séparateur ambigu, valeur ignorée/);
+  assert.match(
+    (await checkColumns(lead, ambiguous, { decimals: 'skip' })).text,
+    /séparateur ambigu, valeur ignorée/,
+  );
   const dollars = await beginImport(lead, 'Nom;CA 2013 ($)\nAlpha;12');
   assert.match(dollars.form('Aperçu').fields['c1'] ?? '', /^column:/);
   assert.match(

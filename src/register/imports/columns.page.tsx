@@ -1,7 +1,7 @@
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { redirect } from '#kit/http/answers.ts';
-import type { Form } from '#kit/http/form.ts';
+import { type Form, formOf } from '#kit/http/form.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { type ChoiceFault, isAboutHeader, questionFault, sentColumns } from '#kit/imports/answers.ts';
 import { choicesPage } from '#kit/imports/choices-page.tsx';
@@ -9,7 +9,7 @@ import { choicesSeen, undoesOtherChoices } from '#kit/imports/choices-seen.ts';
 import { samplesOf } from '#kit/imports/column-values.ts';
 import { choiceWords, importRefusals } from '#kit/imports/messages.ts';
 import { sampleRows } from '#kit/imports/propose.ts';
-import { asksChangesField, checksRowsField, isFromProgram } from '#kit/imports/questions.ts';
+import { skipsPage } from '#kit/imports/questions.ts';
 import { answeredChoices, type Given, hasColumns, type Review, reviewChoices } from '#kit/imports/review.ts';
 import type { ChosenRows } from '#kit/imports/rows.ts';
 import { withoutNameLinks } from '#kit/imports/rows.ts';
@@ -44,7 +44,7 @@ import { importCrumbs, importsPath, ownImport } from './layout.page.tsx';
 import { askLinkTargets, proposeLinks } from './links/questions.page.ts';
 import { finalColumns, withLeftOver, withPrivateColumns } from './new-columns.rules.ts';
 import { perimeterOffer } from './perimeter/offer.page.tsx';
-import { askPerimeter, asksPerimeterField, perimeterFields } from './perimeter/questions.rules.ts';
+import { askPerimeter } from './perimeter/questions.rules.ts';
 import { judgeImport } from './preview.actions.ts';
 import { looksLikeFacts } from './proposals/file-content.rules.ts';
 import { peopleFilePage } from './proposals/people.page.tsx';
@@ -56,7 +56,7 @@ import { importStepsWords } from './steps.messages.ts';
 import { carriedAnswers } from './versions/answers.rules.ts';
 import { askReplaced } from './versions/question.page.ts';
 import { correctedList, replacesField } from './versions/replaced.rules.ts';
-import { asksVisibilityField, askVisibility } from './visibility/questions.rules.ts';
+import { askVisibility } from './visibility/questions.rules.ts';
 import { citesPublicSource } from './visibility/rules.ts';
 
 interface Draft {
@@ -114,42 +114,27 @@ async function reviewList(
   rows?: Promise<ChosenRows>,
 ): Promise<Review> {
   const { form } = given;
-  const asksChanges = form?.text(asksChangesField) !== '' && !isFromProgram(form);
-  const answers = {
-    ...file.choices.answers,
-    ...(asksChanges && { [asksChangesField]: 'yes' }),
-    ...(asksChanges && form?.text(checksRowsField) !== '' && { [checksRowsField]: 'yes' }),
-  };
   const read = await reviewChoices(
-    { ...file, choices: { ...file.choices, answers } },
+    file,
     () => rows ?? rowsOfFile(ctx, one, file.target, file.choices),
     given,
   );
   const facts =
     file.target === factsTarget
-      ? await askAboutFacts(
-          read,
-          thisYear(ctx),
-          await actorFinder(ctx),
-          !form,
-          asksChanges ? await townContext(ctx) : undefined,
-        )
+      ? await askAboutFacts(read, thisYear(ctx), await actorFinder(ctx), !form, await townContext(ctx))
       : undefined;
-  const asked = facts ?? read;
-  const review = asksChanges ? await askReplaced(ctx, one, asked, form) : asked;
-  if (asksChanges && file.target !== factsTarget) await askWhoCounts(review);
-  if (asksChanges && file.target !== factsTarget) askLinkTargets(review);
-  await askVisibility(review, {
-    isPublicSource: citesPublicSource(one.source),
-    asks: (name) => form === undefined || form.text(asksVisibilityField) !== '' || form.text(name) !== '',
-  });
-  if (form && perimeterFields.every((name) => form.text(name) === '')) return review;
+  const review = await askReplaced(ctx, one, facts ?? read);
+  if (!facts) {
+    await askWhoCounts(review);
+    askLinkTargets(review);
+  }
+  await askVisibility(review, citesPublicSource(one.source));
   const perimeter = await perimeterCodes(ctx);
   const index = perimeter.length > 0 ? await actorIndex(ctx) : null;
   return askPerimeter(review, {
     perimeter,
     companies: facts?.companies,
-    areColumnsSent: hasColumns(form),
+    areColumnsSent: hasColumns(form) && !skipsPage(form),
     title: `${one.fileName} ${one.source.title}`,
     isListed: (name) => index?.named(name).some(({ state }) => state !== 'withdrawn') ?? false,
   });
@@ -171,8 +156,8 @@ async function shownReview(
   { one, earlier }: Draft,
   file: ChosenFile,
   rows?: Promise<ChosenRows>,
+  given: Given = { made: file.choices, earlier },
 ): Promise<Review> {
-  const given = { made: file.choices, earlier };
   const review = await reviewOf(visit, one, file, given, rows);
   const answers = review.questions.answers();
   const replaced = correctedList(answers) ?? answers[replacesField];
@@ -207,6 +192,19 @@ async function firstReview(visit: Visit, draft: Draft, file: ChosenFile, follows
       })
     : await proposeLinks(visit.ctx, suggested, rows, { target, follows });
   return shownReview(visit, draft, { ...file, choices }, reading);
+}
+
+/** What a post without the page leaves out is as the page would propose it, from this draft or from the list's last version. */
+function postedReview(visit: Visit, draft: Draft, file: ChosenFile, form: Form): Promise<Review> {
+  const { one, earlier, made } = draft;
+  const { target, choices } = file;
+  const asked = { sheet: choices.sheet, headerLine: choices.headerLine };
+  const proposed =
+    made?.target === target.name ? made : proposeChoices(target, one.seen.sheets, asked, earlier).choices;
+  const confidential = form.values['confidential'] ?? proposed.answers['confidential'];
+  const answers = confidential ? { ...choices.answers, confidential } : choices.answers;
+  const given = { form, earlier, made: { ...choices, answers: proposed.answers } };
+  return shownReview(visit, draft, { ...file, choices: { ...choices, answers } }, undefined, given);
 }
 
 /** A kind, a year or a visibility that only became a question with the columns just sent is shown before it counts. */
@@ -291,10 +289,11 @@ export const postColumns: Screen = async (visit) => {
     columns: sentColumns(target, sheet, proposed.headerLine, form),
     answers: answersOf(target, form),
   };
-  // A program that does not send `contenu` knows nothing of values: they are left out and reported, and nothing is created.
-  const skipsValues = form.text('contenu') === '';
-  const review = await reviewOf(visit, one, { target, sheet, choices }, { form, earlier, skipsValues });
-  const faults = [...faultsOf(review), ...unseenFaults(review)];
+  const file = { target, sheet, choices };
+  const review = await (skipsPage(form)
+    ? postedReview(visit, draft, file, form)
+    : reviewOf(visit, one, file, { form, earlier }));
+  const faults = [...faultsOf(review), ...(skipsPage(form) ? [] : unseenFaults(review))];
   if (faults.length > 0) return draw(visit, draft, review, { faults, sent: form });
   const refused = (sentence: Said): Promise<Response> =>
     draw(visit, draft, review, { faults: [{ field: null, sentence }], sent: form });
@@ -306,6 +305,12 @@ export const postColumns: Screen = async (visit) => {
   const done = await preview(visit.ctx, visit.viewer, one.id, wanted, review.rows);
   return done.ok ? redirect(visit, `${importsPath}/${one.id}`) : refused(importStepsWords.NO_LONGER_A_DRAFT);
 };
+
+/** The page of choices, as the answer to an upload that leaves questions open. */
+export async function refuseUpload(visit: Visit, one: ImportNow, review: Review): Promise<Response> {
+  const draft = { one, actors: await actorsTargetOf(visit.ctx), earlier: [], made: null };
+  return draw(visit, draft, review, { faults: faultsOf(review), sent: formOf(new URLSearchParams()) });
+}
 
 interface Shown {
   readonly faults: readonly ChoiceFault[];
@@ -323,6 +328,7 @@ async function draw(
   const { lang } = visit;
   const w = inLang(importStepsWords, lang);
   const i = inLang(importWords, lang);
+  const path = `${importsPath}/${one.id}/colonnes`;
   const Questions = view.target === factsTarget ? FactsQuestions : ActorsQuestions;
   const remembered = follows?.isSameSource ? w.remembered : w.rememberedHeadings;
   const other = view.target === factsTarget ? actors : factsTarget;
@@ -341,19 +347,15 @@ async function draw(
     faults,
     sent,
     form: {
-      path: visit.path,
+      path,
       hidden: {
         ...progressField,
         ...choicesSeen(made),
-        [asksVisibilityField]: 'yes',
-        [asksPerimeterField]: 'yes',
-        [asksChangesField]: 'yes',
-        [checksRowsField]: 'yes',
       },
     },
     actions: [
       {
-        path: `${visit.path}?${otherQuery}`,
+        path: `${path}?${otherQuery}`,
         label: choiceWords.otherTarget[lang](other.label[lang]),
       },
     ],

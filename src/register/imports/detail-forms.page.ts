@@ -165,7 +165,7 @@ export const confirmForm = declareForm({
     ];
     return {
       path: `${importsPath}/${id}/application`,
-      hidden: { ...progressField, difference: judged?.difference ?? '', asksNames: 'yes' },
+      hidden: { ...progressField, difference: judged?.difference ?? '' },
       // Not among `hidden`, which must be the same when the form comes back with its ticks.
       values: { duesSeen: dues ? planHash(dues) : '' },
       data: { import: 'preview' },
@@ -194,7 +194,7 @@ export const confirmForm = declareForm({
     const ticked = {
       accepted: lines('accept'),
       same,
-      ...(form.text('asksNames') !== '' && { respelled: lines('rename') }),
+      respelled: lines('rename'),
       apart: lines('apart'),
       replaced: lines('replace'),
       which,

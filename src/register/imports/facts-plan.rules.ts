@@ -87,7 +87,7 @@ export async function planFacts(
     const covers = (company: string, { date }: FactContent): boolean =>
       date >= firstYear && !inError.has(nameKey(company));
     const { decisionAt, gains, dropped } = await decideFacts(
-      { ...read, covers, findsRedated: draft.table.checksRows },
+      { ...read, covers },
       register,
       batchSize,
       (share) => advance(0.5 + share * 0.4),

@@ -5,7 +5,6 @@ import { tidyValue } from '#kit/base/text.ts';
 import { TextCounts } from '#kit/base/text-counts.ts';
 import { unguarded } from '#kit/formats/csv.ts';
 import { yearsOfHeading } from '#kit/imports/periods.ts';
-import { checksRowsField } from '#kit/imports/questions.ts';
 import type { Review } from '#kit/imports/review.ts';
 import { withoutNameLinks } from '#kit/imports/rows.ts';
 import { isSummaryRow } from '#kit/tables/layout.ts';
@@ -75,13 +74,12 @@ function askType({ sheet, choices, questions }: Review): string {
   const has = (field: string): boolean => choices.columns.some((one) => one.field === field);
   const isDoubtful = factsQuestions(sheet, choices).type;
   if (!isDoubtful && (!has('value') || has('type') || has('kind'))) return '';
-  const listsExits = choices.answers[checksRowsField] && namesBuyers(choices.columns);
   const answer = questions.ask({
     name: 'factType',
     label: words.factType,
     hint: words.factTypeHint,
     options: Object.entries(factTypes).map(([value, label]) => ({ value, label })),
-    suggested: listsExits ? 'exit' : isDoubtful ? undefined : 'round',
+    suggested: namesBuyers(choices.columns) ? 'exit' : isDoubtful ? undefined : 'round',
   });
   return answer ?? '';
 }
@@ -134,7 +132,6 @@ function askCompany(
       { value: '-', label: words.noCompany },
     ],
     suggested: suggestedCompany({ cell, found, place }, isShown),
-    released: '-',
   });
 }
 
@@ -145,7 +142,6 @@ async function askCompanies(
   isShown: boolean,
   towns: TownContext | undefined,
 ): Promise<NewCompanyCounts> {
-  const isChecked = Boolean(review.choices.answers[checksRowsField]);
   const locate = towns && locationReader(columnsOf(review), towns.perimeter.codes);
   const places = new Map(review.choices.columns.map(({ field, index }) => [field, index]));
   const [met, names] = [new TextCounts(), new TextCounts()];
@@ -172,9 +168,9 @@ async function askCompanies(
       email: cell('email'),
     };
     if (met.add([...Object.values(clues), place?.text].join('\n')) > 0) continue;
-    const found = rowCompany(find, { ...clues, isCompany: isChecked }, place, towns);
+    const found = rowCompany(find, { ...clues, isCompany: true }, place, towns);
     if (found.actor !== null || isSummaryRow(cells)) continue;
-    if (isChecked && namesNoCompany(clues.name, clues.siren)) continue;
+    if (namesNoCompany(clues.name, clues.siren)) continue;
     const mayBeNew = mayBeUnlisted(clues.name, clues.website, found);
     if (mayBeNew && names.add(clues.name.toLowerCase()) === 0) countCompany(unlisted, clues.name);
     // A wrong SIREN is a fault of the row.

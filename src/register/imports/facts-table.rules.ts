@@ -8,7 +8,6 @@ import { isPlaceholderDate } from '#kit/fields/cells.ts';
 import { CompactList } from '#kit/files/compact-list.ts';
 import { unguarded } from '#kit/formats/csv.ts';
 import { yearsOfHeading } from '#kit/imports/periods.ts';
-import { checksRowsField } from '#kit/imports/questions.ts';
 import { type ChosenRow, cellWriter, rowFilter, splitNames } from '#kit/imports/rows.ts';
 import { type Choices, type ColumnChoice, fieldOf } from '#kit/imports/target.ts';
 import { chosenValue } from '#kit/imports/values.ts';
@@ -96,8 +95,6 @@ export interface FactsLayout {
   readonly renamedKinds?: readonly (readonly [text: string, code: FactKind | FactType])[];
   /** The type of the rows, when no column gives it. */
   readonly type?: FactType;
-  /** See `checksRowsField`. */
-  readonly checksRows?: boolean;
   /** A column names the buyers, so an exit without a kind is an acquisition. */
   readonly listsAcquisitions?: boolean;
   /** New accounts are confidential, unless their row says that they are not. */
@@ -391,10 +388,7 @@ export async function factsTable(
     renamedKinds: builder.renamedKinds,
     type: isFactType(type) ? type : undefined,
     ...(choices.answers['accounts'] === 'confidential' && { hidesAccounts: true }),
-    ...(choices.answers[checksRowsField] && {
-      checksRows: true,
-      listsAcquisitions: namesBuyers(choices.columns),
-    }),
+    listsAcquisitions: namesBuyers(choices.columns),
     year: choices.answers[monthsYearField],
     dateOrder: choices.columns.find((one) => one.field === 'date')?.dateOrder,
   };

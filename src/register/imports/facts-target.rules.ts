@@ -342,6 +342,7 @@ export const factsTarget: ImportTarget = {
       headings: [fr, en, ...others.split(', ').filter(Boolean)],
       holds: kindsOfValues[name],
       decides: ['status', 'type', 'kind', 'currency'].includes(name),
+      hides: name === 'confidential',
       type: types[name],
       isLarge: name === 'value',
       isRecent: ['date', 'month', 'year', 'until'].includes(name),

@@ -243,8 +243,7 @@ export async function undoFactsImport(
       if (!(await changeState(tx, id, 'applied', 'undone'))) return refuse(alreadyDone);
       const writer = await openWriter(tx, { ctx, viewer });
       separations = await undoLaterMerges(ctx, writer, id);
-      if (await undoBlockers(tx, id, { withFacts: true }))
-        return refuse({ field: null, code: 'DECISIONS_REST_ON_IT' });
+      if (await undoBlockers(tx, id)) return refuse({ field: null, code: 'DECISIONS_REST_ON_IT' });
       await markLocalSites(writer, layout, null);
       if (layout.profileColumns) {
         const held = found(await holdImport(tx, territoryId, id));

@@ -10,13 +10,7 @@ import type { Form } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { FoldedRows, rowsInSight } from '#kit/imports/folded-rows.tsx';
-import {
-  asksAmountsField,
-  asksChangesField,
-  asksField,
-  checksRowsField,
-  checksUnitsField,
-} from '#kit/imports/questions.ts';
+import { shownField, skipsPage } from '#kit/imports/questions.ts';
 import { answeredChoices } from '#kit/imports/review.ts';
 import { progressField } from '#kit/jobs/job-request.ts';
 import { reportProgress, takeTurn } from '#kit/jobs/progress.ts';
@@ -38,10 +32,9 @@ import { faultsOf } from './choice-faults.messages.ts';
 import { actorsTargetOf } from './choices.actions.ts';
 import { draftChoices, earlierChoices } from './choices.queries.ts';
 import { proposeChoices } from './choices.rules.ts';
-import { reviewOf } from './columns.page.tsx';
+import { refuseUpload, reviewOf } from './columns.page.tsx';
 import { abandonForm } from './detail-forms.page.ts';
 import { firstFactsChoices } from './facts/first-choices.rules.ts';
-import { newCompaniesField } from './facts/new-companies.rules.ts';
 import { isStored } from './facts/outcomes.rules.ts';
 import { FactsTotals } from './facts/totals.component.tsx';
 import { applyFactsImport, previewFacts, undoFactsImport } from './facts.actions.ts';
@@ -62,7 +55,6 @@ import { headlineTable } from './headline/table.component.tsx';
 import { factsImportPath, importCrumbs, importsPath } from './layout.page.tsx';
 import { factsPerimeterCounts, NotLocalRows, PerimeterCounts } from './perimeter/counts.component.tsx';
 import { perimeterOffer } from './perimeter/offer.page.tsx';
-import { asksPerimeterField } from './perimeter/questions.rules.ts';
 import { findImport, type ImportNow } from './queries.ts';
 import { importRefusals, importStepsWords } from './steps.messages.ts';
 import { undoBlockers } from './undo/blockers.queries.ts';
@@ -71,7 +63,6 @@ import { keepFile, startImport } from './upload.actions.ts';
 import { readSheets } from './upload.page.tsx';
 import { versionSummary, withdrawalOffer } from './versions/facts.component.tsx';
 import { FactsPublication } from './visibility/publication.component.tsx';
-import { asksVisibilityField } from './visibility/questions.rules.ts';
 
 export const showTemplate: Screen = ({ lang }) =>
   csvDownload(templateText[lang].replaceAll('\n', '\r\n'), 'modele-faits.csv');
@@ -108,13 +99,7 @@ export const uploadForm: ActScreens = actScreens({
       values: { mark: 'S', readOn: civilDay(visit.ctx.now()) },
       hidden: {
         ...progressField,
-        [asksField]: 'yes',
-        [asksAmountsField]: 'yes',
-        [asksVisibilityField]: 'yes',
-        [asksPerimeterField]: 'yes',
-        [asksChangesField]: 'yes',
-        [checksRowsField]: 'yes',
-        [checksUnitsField]: 'yes',
+        [shownField]: '',
       },
       button: w.preview,
     };
@@ -130,25 +115,25 @@ export const uploadForm: ActScreens = actScreens({
     return begun.ok ? ok(await firstPreview(visit, begun.value, form)) : begun;
   },
   refusals: importFaultWords as Readonly<Record<string, Said>>,
-  next: (path: string) => path,
+  next: (answer: string | Response) => answer,
   files: { ...tableUpload, maxCount: 1 },
 });
 
 /** Previews a new file as its headings suggest. Answers the address of the preview, or of the page that asks what is in doubt. */
-async function firstPreview(visit: Visit, id: string, form: Form): Promise<string> {
+async function firstPreview(visit: Visit, id: string, form: Form): Promise<string | Response> {
   const confidential = form.text('confidential') ? 'yes' : '';
   const { ctx, viewer } = visit;
   const draft = found(await findImport(ctx.db, viewer.acting?.organisationId ?? '', id));
   const { sheet, choices: proposed } = proposeChoices(factsTarget, draft.seen.sheets);
   await takeTurn(ctx, { rows: sheet.rowCount });
-  const offersCompanies = `${form.text(asksAmountsField)}${form.text(newCompaniesField)}` !== '';
-  const choices = offersCompanies ? firstFactsChoices(await actorsTargetOf(ctx), sheet, proposed) : proposed;
+  const choices = firstFactsChoices(await actorsTargetOf(ctx), sheet, proposed);
   const file = { target: factsTarget, sheet, choices: { ...choices, answers: { confidential } } };
   const review = await reviewOf(visit, draft, file, { form, earlier: await earlierChoices(ctx, draft) });
   if (faultsOf(review).length === 0) {
     await previewFacts(ctx, viewer, id, answeredChoices(review), review.rows);
     return `${factsImportPath}/${id}`;
   }
+  if (skipsPage(form)) return refuseUpload(visit, draft, review);
   return `${importsPath}/${id}/colonnes?contenu=facts&questions${confidential && '&confidentiel'}`;
 }
 
@@ -340,7 +325,7 @@ export const previewForm: ActScreens = actScreens({
     reportProgress(ctx, 'checking');
     const draft = found(await plannedImport(ctx, id, civilDay(ctx.now())));
     const choices = upload && (await draftChoices(ctx.db, upload));
-    const blockers = draft.state === 'applied' ? await undoBlockers(ctx.db, id, { withFacts: true }) : null;
+    const blockers = draft.state === 'applied' ? await undoBlockers(ctx.db, id) : null;
     const changes = [await headlineTable(visit, draft.plan?.headline), await versionSummary(visit, draft)];
     return { ...draft, upload, choices, blockers, changes };
   },

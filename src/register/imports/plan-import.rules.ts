@@ -39,7 +39,6 @@ import { countryOf, identityRemarks, soughtOfRow, withTrustedTown } from './iden
 import { namesAcademic } from './kinds/words.rules.ts';
 import { LinkTargets } from './links/targets.rules.ts';
 import { leftOutAs } from './perimeter/side.rules.ts';
-import { checksRows } from './proposals/row-checks.rules.ts';
 import type { GivenLink, GivenValue, ReadRow } from './read-row.rules.ts';
 import { type FoundLink, findLinks, planLinks } from './resolve-links.rules.ts';
 import { correctedValues } from './versions/values.rules.ts';
@@ -195,9 +194,9 @@ export async function matchRows(
   return { rows: withRows(linked, list.rows), present, repeated, newCount };
 }
 
-/** Whether a checked row's place leaves it out, unless another row is about the same organisation. */
+/** Whether a row's place leaves it out, unless another row is about the same organisation. */
 function isElsewhere({ side }: ReadRow, { columns, perimeter = [] }: ImportTerms): boolean {
-  const chosen = columns.find((one) => one.checksRows)?.localRows;
+  const chosen = columns.find((one) => one.localRows)?.localRows;
   return chosen !== undefined && perimeter.length > 0 && leftOutAs(side, chosen) !== null;
 }
 
@@ -228,18 +227,15 @@ function withListedClosure(remarks: readonly RowRemark[], found: Recognised): re
   );
 }
 
-function alertsOfName(
-  { name, slug, siren, legalStanding, values }: ListRow,
-  terms: ImportTerms,
-): RowRemark[] {
+function alertsOfName({ name, slug, siren, legalStanding, values }: ListRow): RowRemark[] {
   const alerts = nameAlerts(name, legalStanding, values);
-  const isChecked = alerts.length === 0 && slug === '' && siren === null && checksRows(terms.columns);
+  const isChecked = alerts.length === 0 && slug === '' && siren === null;
   return isChecked && isNotName(name) ? [{ code: 'NOT_A_NAME', field: 'name', text: name }] : alerts;
 }
 
-/** Undefined if the rows are not checked, or if nothing gives this one's kind. */
+/** Undefined if nothing gives this row's kind. */
 function isCompanyRow(row: ReadRow, terms: ImportTerms): boolean | undefined {
-  const kind = checksRows(terms.columns) && valuesOf(row, 'new', terms).find(({ field }) => field === 'kind');
+  const kind = valuesOf(row, 'new', terms).find(({ field }) => field === 'kind');
   return kind ? companyKinds.some((one) => one === kind.content) : undefined;
 }
 
@@ -255,7 +251,7 @@ function matchRow(row: ListRow, { list, terms, index, contacts, above, isLast }:
     ...(isNote ? [{ code: 'NOT_AN_ACTOR' as const }] : []),
     ...(hasClosed(row, terms) ? [{ code: 'HAS_CLOSED' as const }] : []),
     ...row.remarks,
-    ...alertsOfName(row, terms),
+    ...alertsOfName(row),
     ...addressRemarks(row, list),
   ];
   const stopped = remarks.some(isFault) ? 'refused' : isHeld(row, remarks, terms) ? 'alert' : null;
@@ -291,16 +287,11 @@ interface WholeList extends Pick<ImportTerms, 'nonCompanies' | 'columns'> {
 /** Who a link goes to, and who is team-only, may stand further down the list: both are settled once every row was met. */
 async function withLinks(
   met: Iterable<readonly [Met, readonly GivenLink[]]>,
-  { index, hidden, back, leftOut, nonCompanies, columns }: WholeList,
+  { index, hidden, back, leftOut, nonCompanies }: WholeList,
   file?: TemporaryFile,
 ): Promise<CompactList<LinkedMet>> {
   const linked = new CompactList<LinkedMet>(file);
-  const targets = new LinkTargets(
-    index,
-    nonCompanies ?? new Set(),
-    back,
-    checksRows(columns) ? { leftOut } : null,
-  );
+  const targets = new LinkTargets(index, nonCompanies ?? new Set(), back, leftOut);
   for (const which of nonCompanies ? (['identifiers', 'with acronym', 'all'] as const) : [])
     for await (const [{ actor }, given] of withPauses(met))
       for (const link of actor === null || leftOut.has(actor) ? [] : given) targets.add(link, which);

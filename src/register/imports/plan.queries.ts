@@ -22,7 +22,6 @@ import { townContext } from './facts/towns.queries.ts';
 import { withoutMatch } from './identity/remarks.rules.ts';
 import { chosenTerms } from './own-terms.rules.ts';
 import type { ActorLines, ImportTerms, PlannedRow } from './plan-import.rules.ts';
-import { checksRows } from './proposals/row-checks.rules.ts';
 import type { ImportNow } from './queries.ts';
 
 export interface ImportPlan {
@@ -100,7 +99,7 @@ export async function planOfImport(
     perimeter,
     ...(await termsOf(ctx, chosen.columns, fields)),
     accepted: ticked.accepted,
-    countings: checksRows(chosen.columns) ? (await townContext(ctx)).countings : undefined,
+    countings: (await townContext(ctx)).countings,
     nonCompanies: chosen.columns.some(({ linkTargets }) => linkTargets)
       ? await nonCompanyIds(ctx)
       : undefined,

@@ -9,7 +9,7 @@ import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { askNotation } from '#kit/imports/doubts.ts';
-import { type Ask, asksChangesField, checksRowsField } from '#kit/imports/questions.ts';
+import type { Ask } from '#kit/imports/questions.ts';
 import type { Review } from '#kit/imports/review.ts';
 import { type ChosenRows, cellWriter, rowFilter } from '#kit/imports/rows.ts';
 import { type Choices, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
@@ -54,8 +54,6 @@ export function plannedColumns(target: ImportTarget, choices: Choices, all: Chos
     own?.key ? (fieldOf(target, choices.columns[index] ?? { field: null })?.label.fr ?? '') : heading;
   const ofNewRows = {
     defaultsToUnknownSize: choices.answers['kind'] === unknownSizeKind.code || undefined,
-    matchesNearby: Boolean(choices.answers[asksChangesField]) || undefined,
-    checksRows: Boolean(choices.answers[checksRowsField]) || undefined,
     localRows: chosenLocalRows(choices.answers),
   };
   const mapped = withVisibility(mappedColumns(choices), { target, choices, rows: all }).map((column) =>
@@ -109,7 +107,7 @@ export async function judgeImport(
   const target = await actorsTargetOf(ctx);
   const all = read ?? (await rowsOfFile(ctx, draft, target, made));
   // A draft of an earlier release does not say how its dates and numbers are written.
-  const answered: Ask = ({ name, released }) => made.answers[name] ?? released;
+  const answered: Ask = ({ name }) => made.answers[name];
   const choices = read ? made : { ...made, columns: await askNotation(target, made.columns, all, answered) };
   let steps = 0;
   // Each row is read, planned, then stored.

@@ -28,7 +28,6 @@ import { dateText, holdsDates } from './column-values.rules.ts';
 import { areasOf, departmentsOfRow, type RowSide, sideOfRow } from './perimeter/side.rules.ts';
 import { rowPlace } from './places/row.rules.ts';
 import { withoutListing } from './proposals/listing-links.rules.ts';
-import { checksRows } from './proposals/row-checks.rules.ts';
 import { saysMissing } from './proposals/samples.rules.ts';
 import { readSummaries } from './proposals/summaries.rules.ts';
 
@@ -241,7 +240,7 @@ export function readRow(
     origin: readOrigin(cell, remarks),
     ...(chosenKind === unknownSizeKind.code && { isSizeUnknown: true }),
     ...(columns.some(({ localRows }) => localRows) && { side: sideOfRow(place, cell, perimeter, areas) }),
-    ...(checksRows(columns) && !place.commune && { departments: departmentsOfRow(place, cell, areas) }),
+    ...(!place.commune && { departments: departmentsOfRow(place, cell, areas) }),
     remarks,
   };
 }

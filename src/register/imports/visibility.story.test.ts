@@ -5,13 +5,7 @@ import { listedNames, saveForm } from '../../../test/harness/actor-steps.ts';
 import { airtableExport, airtableWithProspects } from '../../../test/harness/airtable-export.ts';
 import { caseBytes } from '../../../test/harness/cases.ts';
 import { sendFacts } from '../../../test/harness/fact-steps.ts';
-import {
-  beginImport,
-  checkColumns,
-  confirmImport,
-  sendOwnFile,
-  settled,
-} from '../../../test/harness/import-steps.ts';
+import { beginImport, checkColumns, confirmImport, sendOwnFile } from '../../../test/harness/import-steps.ts';
 import { storedRows } from '../../../test/harness/stored.ts';
 import { rowsOf } from '../../../test/harness/table-steps.ts';
 import { onPeople } from '../../../test/harness/world.ts';
@@ -159,26 +153,21 @@ onPeople(
 );
 
 onPeople(
-  'accounts are public for a public source or a released post, and no import publishes a confidential one',
+  'accounts are public for a public source or on request, and no import publishes a confidential one',
   async (world) => {
     const lead = await world.enter('mandate/territory-lead');
     const list = (name, amount) => `Nom;Statut;Site;CA 2024\n${name};Prospect;${name}.example;${amount}`;
-    const released = async (text) => {
-      const form = (await sendOwnFile(lead, text, 'programme.csv')).form('Aperçu');
-      const fields = Object.entries(form.fields).filter(
-        ([name]) => !/^(?:visibility|accounts|asksVisibility)/.test(name),
-      );
-      await confirmImport(
-        lead,
-        await settled(lead, await lead.post(form.action, Object.fromEntries(fields))),
-      );
-    };
-    await released(list('Orvalys', 7654001));
+    await importOwn(
+      lead,
+      list('Orvalys', 7654001),
+      { visibility: 'public', accounts: 'public' },
+      'programme.csv',
+    );
     const cited = await beginImport(lead, 'Nom;Site;CA 2024\nTalvenor;talvenor.example;7654002');
     assert.partialDeepStrictEqual(fieldsOf(cited), { accounts: 'public', visibility: 'public' });
     await confirmImport(lead, await checkColumns(lead, cited));
     await importOwn(lead, list('Kavetel', 7654003), { visibility: 'public' });
-    await released(list('Kavetel', 7654003));
+    await importOwn(lead, list('Kavetel', 7654003), { accounts: 'public' }, 'programme.csv');
     const update = await sendOwnFile(lead, 'Nom;Site;Effectif 2022\nKavetel;kavetel.example;5', 'suite.csv');
     const named = sentenceOf(await checkColumns(lead, update)).match(/(?<=«\s).*?(?=\s»)/g);
     assert.deepEqual(named, ['Effectif 2022', 'suite.csv']);
@@ -197,7 +186,7 @@ onPeople(
       own,
     );
     await facts('Entreprise;CA 2022\nOrvalys;7654005', {});
-    await facts('Entreprise;CA 2021\nOrvalys;7654006', { ...own, asksVisibility: '' });
+    await facts('Entreprise;CA 2021\nOrvalys;7654006', { ...own, accounts: 'public' });
     assert.deepEqual(await publicTurnovers(world), ['7654001', '7654002', '7654005', '7654006', '7654007']);
   },
 );

@@ -52,8 +52,6 @@ function duesCells(cells: readonly ImportCell[], ask: Ask): readonly ImportCell[
       ...names.map((name) => ({ value: name, label: { fr: name, en: name } })),
       { value: 'sum', label: questions.sumOfColumns },
     ],
-    released:
-      names.find((name) => /^\w+ (?:cotisation|montant|montant tarif|dues|amount)$/i.test(name)) ?? '',
     remembered: true,
   });
   return cells.filter((_, at) => answer === 'sum' || answer === names[at]);
@@ -79,7 +77,6 @@ function wordedDues({ text, column }: ImportCell, ask: Ask, who: string): Dues |
       { value: 'unpaid', label: questions.duesOf(duesCents, false) },
       { value: 'skip', label: questions.leaveCellOut },
     ],
-    released: 'skip',
     remembered: true,
   };
   const answer = ask(question, `${who}, ${columnName(column)}`);
@@ -94,9 +91,22 @@ function statedDues(all: readonly ImportCell[], ask: Ask, who: string): Dues {
   return (only && wordedDues(only, ask, who)) ?? { duesCents: null, fault };
 }
 
+/** An export may give the price before or after a promotional code. */
+function withDiscount(dues: Dues, cells: readonly ImportCell[], ask: Ask, who: string): Dues {
+  const signed = sumOf(cells.map(amountIn)) ?? 0n;
+  const discount = signed < 0n ? -signed : signed;
+  if (discount === 0n || dues.duesCents === null || discount > dues.duesCents) return dues;
+  const options = [
+    { value: 'deduct', label: questions.deductDiscounts },
+    { value: 'keep', label: questions.keepDues },
+  ];
+  const answer = ask({ name: 'discounts', label: questions.discounts, options, remembered: true }, who);
+  return answer === 'deduct' ? { ...dues, duesCents: dues.duesCents - discount } : dues;
+}
+
 /** Where no column gives the dues, they are what was paid plus what is owed. */
 export function amountsOf({ cells }: RowYear, ask: Ask, who: string): RowAmounts {
-  const stated = statedDues(cells('dues'), ask, who);
+  const stated = withDiscount(statedDues(cells('dues'), ask, who), cells('discount'), ask, who);
   const payments = cells('amountPaid');
   const paid = sumOf(payments.map(amountIn));
   const owing = cells('owing').filter((cell) => cell.option() === 'unpaid');

@@ -30,11 +30,7 @@ export interface FoundMember extends Member {
   readonly holder?: string;
 }
 
-function askProfile(
-  { name, siren, isVariant }: { name: string; siren: string; isVariant: boolean },
-  candidates: readonly Profile[],
-  ask: Ask,
-): Profile | 'none' | 'skip' {
+function askProfile(name: string, candidates: readonly Profile[], ask: Ask): Profile | 'none' | 'skip' {
   const shown = candidates.slice(0, 20);
   const answer = ask({
     name: questionName('profile', name),
@@ -47,8 +43,6 @@ function askProfile(
       { value: 'none', label: questions.noProfile },
       { value: 'skip', label: questions.leaveOut },
     ],
-    released: candidates.length > 1 && siren === '' && !isVariant ? 'skip' : 'none',
-    withoutChanges: isVariant ? 'none' : undefined,
   });
   return shown.find(({ id }) => id === answer) ?? (answer === 'none' ? 'none' : 'skip');
 }
@@ -71,10 +65,9 @@ function chosenProfile(
   const { name, email, siren } = clues;
   const found = findActor(clues);
   if (found.actor || !ask) return found.actor ?? 'none';
-  const isVariant = found.candidates.length === 0;
-  const { candidates } = isVariant ? findActor({ ...clues, withDoubts: true }) : found;
+  const { candidates } = found.candidates.length === 0 ? findActor({ ...clues, withDoubts: true }) : found;
   if (candidates.length === 0) return 'none';
-  return askProfile({ name: name || email || siren, siren, isVariant }, candidates, ask);
+  return askProfile(name || email || siren, candidates, ask);
 }
 
 function organisationUnderName(row: ImportRow, findActor: FindActor): string | null {

@@ -38,10 +38,7 @@ export function paymentReader({ rows, ask }: ImportFile): (year: RowYear) => Pay
       { value: 'month-first', label: questions.monthFirst },
       { value: 'mixed', label: questions.noDay },
     ] as const;
-    const answer = ask(
-      { name: 'payment-day-order', label: questions.dayOrder, options, released: 'mixed' },
-      text,
-    );
+    const answer = ask({ name: 'payment-day-order', label: questions.dayOrder, options }, text);
     return options.find(({ value }) => value === answer)?.value ?? 'mixed';
   };
   const dayIn = (cell: ImportCell): string[] => {

@@ -14,7 +14,6 @@ const partPaid = {
     { value: 'unpaid', label: questions.partUnpaid },
     { value: 'received', label: questions.partReceived },
   ],
-  released: 'unpaid',
 };
 
 /** Asks, once for the file, what a part payment counts as. */

@@ -203,8 +203,6 @@ function askPayments(columns: readonly ColumnChoice[], ask: Ask): readonly Colum
       { value: 'yes', label: questions.payments },
       { value: 'no', label: questions.memberships },
     ],
-    released: 'no',
-    withoutUnitChecks: 'no',
     remembered: true,
   });
   if (answer !== 'yes') return columns;
@@ -233,6 +231,12 @@ export const membersTarget: ImportTarget = {
     { name: 'endsOn', label: { fr: 'Fin de l’adhésion', en: 'End date' }, ...deciding },
     targetField(memberFields.category),
     { ...targetField(memberFields.duesCents), name: 'dues', ...amount, decides: true },
+    {
+      name: 'discount',
+      label: { fr: 'Montant de la remise', en: 'Discount amount' },
+      headings: ['montant code promo', 'montant de la remise', 'montant remise', 'discount amount'],
+      ...amount,
+    },
     {
       name: 'currency',
       label: { fr: 'Devise', en: 'Currency' },

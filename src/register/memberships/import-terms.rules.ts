@@ -62,7 +62,7 @@ function isOtherItem(category: string, ask: Ask): boolean {
   if (!otherItem.test(cellWords(category))) return false;
   const label = questions.item(category);
   const name = questionName('item', cellWords(category));
-  return ask({ name, label, options: itemOptions, released: 'membership', remembered: true }) === 'other';
+  return ask({ name, label, options: itemOptions, remembered: true }) === 'other';
 }
 
 function isPaidBy(method: string, ask: Ask): boolean {
@@ -85,11 +85,11 @@ export function termsReader({
   const filledShare = (field: string): number =>
     rows.filter((row) => row.all(field).some((cell) => !isBlank(cell.text))).length / rows.length;
   const [dated, withMethod, withDues] = [filledShare('paidOn'), filledShare('method'), filledShare('dues')];
-  const askYes = (name: string, label: Said, who: string, released = 'yes'): boolean =>
-    ask({ name, label, options: yesOrNo, released }, who) === 'yes';
+  const askYes = (name: string, label: Said, who: string): boolean =>
+    ask({ name, label, options: yesOrNo }, who) === 'yes';
 
   const askConflict = ({ paid, unpaid }: Conflict, who: string): boolean =>
-    askYes(questionName('conflict', paid, unpaid), questions.conflict(paid, unpaid), who, 'no');
+    askYes(questionName('conflict', paid, unpaid), questions.conflict(paid, unpaid), who);
 
   /** Several statuses combine to the least favourable. A date or a method counts where no status does. */
   const paymentOf = ({ cells, year }: RowYear, amounts: RowAmounts, who: string): boolean | undefined => {
@@ -151,14 +151,10 @@ export function termsReader({
       paid:
         order === 'valid' &&
         (conflict?.isBlank ? askConflict(conflict, who) : paymentOf(rowYear, amounts, who)),
-      askPaid: () => {
-        if (dues !== null || withDues === 0) return askYes('paid', questions.paid, who);
-        const released =
-          ask({ name: 'paid', label: questions.paid, options: yesOrNo, released: 'yes' }) === 'yes'
-            ? 'yes'
-            : 'no';
-        return askYes('paid-without-amount', questions.paidWithoutAmount, who, released);
-      },
+      askPaid: () =>
+        dues !== null || withDues === 0
+          ? askYes('paid', questions.paid, who)
+          : askYes('paid-without-amount', questions.paidWithoutAmount, who),
     };
   };
 }

@@ -130,6 +130,12 @@ export const questions = {
   }),
   item: (text: string): Said => ({ fr: `Que désigne « ${text} » ?`, en: `What is “${text}”?` }),
   whichAmount: { fr: 'Quelle colonne donne la cotisation ?', en: 'Which column gives the dues?' },
+  discounts: {
+    fr: 'Faut-il déduire les remises du montant des cotisations ?',
+    en: 'Should the discounts be deducted from the dues?',
+  },
+  deductDiscounts: { fr: 'Oui, les déduire', en: 'Yes, deduct them' },
+  keepDues: { fr: 'Non, elles sont déjà déduites', en: 'No, they are already deducted' },
   sumOfColumns: { fr: 'Leur somme', en: 'Their sum' },
   season: (text: string): Said => ({
     fr: `Pour quelle année compter une saison comme « ${text} » ?`,

@@ -79,7 +79,7 @@ function usesDates({ rows, ask }: ImportFile, chosen: number): boolean {
     { value: 'chosen', label: questions.oneYear(chosen) },
   ];
   const label = questions.yearOfDates(columnName(other.cell.column), chosen);
-  return ask({ name: 'year-of-dates', label, options, released: 'chosen' }, other.cell.text) === 'dates';
+  return ask({ name: 'year-of-dates', label, options }, other.cell.text) === 'dates';
 }
 
 const yearlyFields = [
@@ -135,7 +135,7 @@ function isAboutAnotherYear(
     { value: 'chosen', label: questions.oneYear(chosen()) },
   ];
   const label = questions.yearOfColumn(columnName(first));
-  return ask({ name: 'year-of-column', label, options, released: 'chosen' }) === 'chosen';
+  return ask({ name: 'year-of-column', label, options }) === 'chosen';
 }
 
 /** Gives a row's years: several, or none, in a file with a column for each year. `byDefault` asks for the default year. */

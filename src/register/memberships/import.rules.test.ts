@@ -99,8 +99,8 @@ const cases: readonly (readonly [string, Answers, string])[] = [
       '1;03/01/2026 10:12;Validé;Aubrac;Léa;https://a.example/1;Aubrac;Léa;lea@aubrac.example;Carte bancaire;Individuel;20,00;;\n' +
       '2;04/12/2025 09:00;Validé;Belmas;Tom;https://a.example/2;Aubrac;Léa;lea@aubrac.example;Carte bancaire;Étudiant;10,00;AMI;2,00\n' +
       '2;04/12/2025 09:00;Validé;Belmas;Tom;;Aubrac;Léa;lea@aubrac.example;Carte bancaire;Don de soutien;5,00;;',
-    { 'year-of-dates': 'chosen', item: 'other' },
-    'Léa Aubrac 2026 20 paid; Tom Belmas 2026 10 paid',
+    { 'year-of-dates': 'chosen', item: 'other', discounts: 'deduct' },
+    'Léa Aubrac 2026 20 paid; Tom Belmas 2026 8 paid',
   ],
   [
     'id,Created date (UTC),Amount,Amount Refunded,Currency,Fee,Status,Card Name,Customer Email\n' +
@@ -273,16 +273,6 @@ test('namesakes each get a membership, and find it again in the next file', asyn
   assert.deepEqual([again.open, again.items], [[], []]);
 });
 
-test('a program gets what earlier releases gave, without a question', async () => {
-  const file =
-    'Nom;Prénom;Statut;Montant\nAubrac;Léa;Fondatrice;30\nAubrac;Léa;Fondatrice;30\nBelmas;Tom;Ami;';
-  assert.equal(
-    written(await tried(file, { asks: '', year: '2025', paid: 'no' })),
-    'Léa Aubrac 2025 30 unpaid; Tom Belmas 2025 - unpaid',
-  );
-  assert.equal(written(await tried(file, { asks: '' })), 'Léa Aubrac 2026 30 paid; Tom Belmas 2026 - paid');
-});
-
 const terms = { category: null, duesCents: 5000n, paid: true };
 const member = {
   ...terms,
@@ -384,7 +374,7 @@ test('dues follow the currency, the year and the running total that the file sta
   const titled = `Adhérents 2024\n${file('Cotisation', '50')}`;
   assert.deepEqual((await tried(titled)).open, ['year-of-title']);
   assert.equal(written(await tried(titled, { 'year-of-title': '2024' })), 'Aito 2024 50 paid');
-  assert.equal(written(await tried(titled, { asksAmounts: '' })), 'Aito 2026 50 paid');
+  assert.equal(written(await tried(titled, { 'year-of-title': '2026' })), 'Aito 2026 50 paid');
 });
 
 test('a payment keeps its day, its method and its reference', async () => {
@@ -445,7 +435,6 @@ test('a name that may be a profile’s or another member’s is asked about', as
     ['organisation', 'tarvelo', {}],
   ] as const) {
     assert.deepEqual((await tried(file, {}, recorded)).open, [question]);
-    assert.deepEqual((await tried(file, { asksChanges: '' }, recorded)).open, []);
     assert.equal(
       written(await tried(file, { [question]: answer }, recorded)),
       'Tarvelo 2025 50 paid; Tarvelo 2026 50 paid',

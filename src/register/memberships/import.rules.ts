@@ -26,12 +26,12 @@ const separateMax = 10;
 /** What a file's amounts mean is usually the same in every row. */
 const sharedQuestions = ['instalment', 'total-or-instalment'];
 
-/** One question for the memberships that have the same options, and the same answer for a program. */
+/** One question for the memberships that have the same options. */
 function forAll(question: ImportQuestion): ImportQuestion {
-  const { name, options, released = '' } = question;
+  const { name, options } = question;
   return {
     ...question,
-    name: questionName(name, released, ...options.map((one) => one.value)),
+    name: questionName(name, ...options.map((one) => one.value)),
     options: [...options, { value: 'each', label: questions.each }],
   };
 }

@@ -203,7 +203,7 @@ onPeople(
       lead,
       `${list}/import`,
       'Organisation;SIREN;Année\nCryo;732829320;2026\n',
-      { asks: '' },
+      { [form.named(questions.profile('Cryo'))]: 'none' },
     );
     assert.match(other.text, /absente de l’annuaire/);
     const settled = await preview('/acteurs/cryo;2026;oui\nCryo;2025;oui\n');
@@ -229,7 +229,6 @@ onPeople(
     (await upload()).shows(personWords.editedSince, previewWords.nothing);
 
     const program = await previewList(lead, `${list}/import`, 'Nom;Prénom\nCazal;Eva\n', {
-      asks: '',
       year: '2023',
       paid: 'yes',
     });

@@ -56,7 +56,7 @@ const options = [
   { value: 'silent', label: { fr: 'Sans rapport avec le paiement', en: 'Not about the payment' } },
 ];
 
-export const statusVocabulary: Vocabulary = { ...closedVocabulary(options, statusOf), released: 'silent' };
+export const statusVocabulary: Vocabulary = closedVocabulary(options, statusOf);
 export const paidVocabulary: Vocabulary = closedVocabulary(options, paymentOf);
 
 export const paidOnVocabulary: Vocabulary = closedVocabulary(options, (text) => {

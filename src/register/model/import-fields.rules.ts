@@ -466,12 +466,8 @@ export interface MappedColumn {
   readonly isLeftOver?: ColumnChoice['isLeftOver'];
   /** Set on the column of names: a new organisation without a kind is a company of unknown size. */
   readonly defaultsToUnknownSize?: boolean;
-  /** Set on the column of names, unless a program posted the choices without it. */
+  /** Set on the column of names. Absent from a draft of an earlier release. */
   readonly localRows?: LocalRows;
-  /** Set on the column of names by the page: a namesake in another town of the perimeter is the same organisation. */
-  readonly matchesNearby?: boolean;
-  /** Set on the column of names by the page: see `checksRowsField`. */
-  readonly checksRows?: boolean;
   /** Set on the column of names: a new organisation without a kind is a school or a laboratory if its name says so. */
   readonly findsAcademics?: boolean;
   /** Set on a column of links if it was asked: the kind of the unlisted organisations to create, if any, and the columns of their acronyms and identifiers. */

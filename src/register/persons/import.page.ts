@@ -8,7 +8,6 @@ import { joinAddressLists } from '#kit/imports/mail-refusals/lists.ts';
 import { refusalWords } from '#kit/imports/mail-refusals/messages.ts';
 import { type MailRefusal, refusalsOfRow } from '#kit/imports/mail-refusals/rows.ts';
 import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
-import { isFromProgram } from '#kit/imports/questions.ts';
 import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
 import type { ImportTarget } from '#kit/imports/target.ts';
 import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
@@ -81,10 +80,9 @@ export const refusalsImport: UnstoredImportSpec<string, MailRefusal, never> = {
   }),
   owner: (_, territoryId) => territoryId,
   target: () => target,
-  // A program of an earlier release names the sheet that it wants.
   reduce: async (_visit, _place, whole, sent) => {
     const bytes = await quoteAddressLines(whole);
-    return ok(isFromProgram(sent) || sent.text('feuille') ? bytes : await joinAddressLists(target, bytes));
+    return ok(sent.text('feuille') ? bytes : await joinAddressLists(target, bytes));
   },
   plan: ({ ctx }, _, file) => planRefusals(ctx, file),
   write: ({ ctx }, write) => importRefusals(ctx, write),

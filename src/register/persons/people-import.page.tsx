@@ -8,7 +8,6 @@ import type { Visit } from '#kit/http/visit.ts';
 import { quoteAddressLines } from '#kit/imports/address-lines.ts';
 import { joinAddressLists } from '#kit/imports/mail-refusals/lists.ts';
 import { refusalWords } from '#kit/imports/mail-refusals/messages.ts';
-import { asksEveryRefusal } from '#kit/imports/questions.ts';
 import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
 import { isTeam } from '../contacts/forms.page.tsx';
 import { personsPath } from '../contacts/paths.rules.ts';
@@ -74,9 +73,7 @@ export const peopleImport: UnstoredImportSpec<Place, PeopleItem, never> = {
   target: () => peopleTarget,
   reduce: async (_visit, _place, bytes) =>
     ok(await joinAddressLists(peopleTarget, await quoteAddressLines(bytes), statusOfList)),
-  // A form of release 0.9 is not asked for the consent of people who already subscribe.
-  plan: ({ ctx }, { sent }, file) =>
-    planPeople(ctx, file, asksEveryRefusal(sent) || sent.text('agreed') !== ''),
+  plan: ({ ctx }, _, file) => planPeople(ctx, file),
   write: ({ ctx }, write) => importPeople(ctx, write),
   apply: async (tx, { ctx }, { id }, items) => {
     const people = items.flatMap((one) => ('person' in one ? one.person : []));

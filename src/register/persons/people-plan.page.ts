@@ -99,8 +99,6 @@ interface Known {
   /** The file's. */
   readonly refused: ReadonlyMap<string, MailRefusal>;
   readonly later: ReadonlyMap<string, LaterAddress>;
-  /** Whether to ask for the consent of somebody whom another file subscribed. */
-  readonly asksAgain: boolean;
   isErased(email: string): boolean;
   lostConsent(email: string): boolean;
 }
@@ -133,7 +131,7 @@ function consentOf(
   if (known.refused.has(email) || known.recorded.has(email)) return { consent: null };
   if (!mayHaveAgreed(row.texts, file.choices.columns)) return { consent: null };
   const held = known.held.get(email)?.consent;
-  if (held && (held.source !== 'import' || !known.asksAgain)) return { consent: null, consentDay };
+  if (held && held.source !== 'import') return { consent: null, consentDay };
   if (!held && known.lostConsent(email)) return { consent: null };
   const answer = askAgreement(file);
   const place = places.find((one) => one === answer);
@@ -209,11 +207,7 @@ function statementsOf(
   return said;
 }
 
-export async function planPeople(
-  ctx: Ctx,
-  file: ImportFile,
-  asksAgain: boolean,
-): Promise<ImportPlan<PeopleItem>> {
+export async function planPeople(ctx: Ctx, file: ImportFile): Promise<ImportPlan<PeopleItem>> {
   const [today, spell, { lang }] = [civilDay(ctx.now()), await readTagSpelling(ctx), file];
   const read = file.rows.flatMap((row) =>
     rowPeople(row, today).map((person) => ({ row, person: { ...person, tags: person.tags.map(spell) } })),
@@ -227,7 +221,6 @@ export async function planPeople(
     recorded: await mailStatusesOf(ctx, emails),
     refused: new Map(refusals.map((one) => [one.email, one])),
     later,
-    asksAgain,
     isErased: await readErasedAddresses(ctx),
     lostConsent: await readRemovedConsents(ctx),
   };

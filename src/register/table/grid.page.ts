@@ -8,7 +8,7 @@ import { idempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import { mailedText } from '#kit/forms/mailed.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { isFromProgram, Questions } from '#kit/imports/questions.ts';
+import { Questions } from '#kit/imports/questions.ts';
 import { readAddressQuestions } from '#people/public.ts';
 import { addressQuestionWords } from '../contacts/address-questions.messages.ts';
 import { isContactKey } from '../contacts/cells.rules.ts';
@@ -104,13 +104,13 @@ async function awaitsAddressCheck({ ctx }: Visit, actorIds: readonly string[]): 
   return asked.size > 0 && (await readContacts(ctx, actorIds)).some((one) => asked.has(one.email));
 }
 
-/** POST /territoire/acteurs/cellules.json: the field `rows` holds the typed rows as JSON. A paste also sends `asks`, and any answers. */
+/** POST /territoire/acteurs/cellules.json: the field `rows` holds the typed rows as JSON. A paste also sends `isPasted`, and any answers. */
 export const saveGridCells: Screen = async (visit) => {
   const { lang } = visit;
   const form = await visit.form();
   const once = idempotencyKey(visit, form.text('once'), 100);
   const questions = new Questions(form);
-  const ask = isFromProgram(form) ? undefined : questions.ask;
+  const ask = form.text('isPasted') ? questions.ask : undefined;
   const done = await saveCells(visit, { rows: readRows(form.text('rows')), lang, once, ask });
   if (!done.ok) return privateJson({ message: countsText({}, lang), undo: null, rows: [] });
   const { changeId, counts, detail: rows } = done.value;

@@ -24,7 +24,7 @@ const sample = (name) =>
 function read(clipboard, fields, answers = {}, lang = 'fr') {
   const block = readClipboard(clipboard);
   const cells = block.flatMap((line) => line.map((cell, at) => ({ column: fields[at].key, text: cell })));
-  const ask = answers && new Questions(formOf(new URLSearchParams({ asks: 'yes', ...answers }))).ask;
+  const ask = answers && new Questions(formOf(new URLSearchParams(answers))).ask;
   const notationOf = batchNotation(cells, lang, ask);
   return block.flatMap((line) =>
     line.map((cell, at) => {

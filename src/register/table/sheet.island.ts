@@ -303,7 +303,7 @@ export class Sheet {
     );
     const origin =
       paste ?? [...sent.values()].flatMap((one) => [...one.values()]).find((one) => one.paste)?.paste;
-    const fields = { rows: JSON.stringify(rows), ...(origin && { asks: 'yes', ...origin.answers }) };
+    const fields = { rows: JSON.stringify(rows), ...(origin && { isPasted: 'yes', ...origin.answers }) };
     const answer = await this.#post(this.#page.addresses.save, fields);
     if (origin) origin.questions = answer.questions ?? [];
     for (const [index, [row, entries]] of [...sent].entries()) {

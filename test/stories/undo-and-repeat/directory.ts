@@ -37,7 +37,10 @@ async function importFacts({ team }: Team, pick: Pick): Promise<SeenPage | null>
     `Arvelle;headcount;2025;${pick(12, 14)}`,
     `Corvane;round;2025-03-01;${pick(500_000, 900_000)}`,
   ];
-  const preview = await sendFacts(team, ['Company;Type;Date;Value', ...rows].join('\n'), { asks: '' });
+  const preview = await sendFacts(team, ['Company;Type;Date;Value', ...rows].join('\n'), {
+    newCompanies: 'no',
+    replaces: 'none',
+  });
   if (!preview.has('button', factImportWords.apply)) return null;
   return settled(team, await team.send(preview.form(factImportWords.apply)));
 }

@@ -93,7 +93,6 @@ test('answers under a heading that may be about news are asked about', async () 
     ['Cases à cocher', 'Je souhaite recevoir vos actualités|'],
   ]) {
     assert.equal(await read(heading, cells), 'refusal', heading);
-    assert.equal(await read(heading, cells, { asksRefusals: 'yes' }), '--', heading);
   }
   assert.equal(await read('Je souhaite recevoir vos actualités', 'Non|Oui', { refusal: 'yes' }), 'o-');
   assert.equal(
@@ -135,9 +134,4 @@ test('a file of subscribers is asked about any answers, any leaving and any rema
     ['Statut', 'Étudiant|Salarié'],
   ])
     assert.equal(await read(heading, cells, {}, true), '--', heading);
-});
-
-test('a form of an earlier release is asked nothing, and still keeps the certain refusals', async () => {
-  assert.equal(await read('Status', 'subscribed|unsubscribed|snoozed', { asksRefusals: '' }), '-o-');
-  assert.equal(await read('Consentement RGPD', 'oui|non', { asksRefusals: '' }), '--');
 });

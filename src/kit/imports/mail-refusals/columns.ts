@@ -24,10 +24,7 @@ import {
 export const mailRefusalField: TargetField = { name: 'mail_refusal', label: w.field, repeats: true };
 
 interface Asking {
-  /** Null for a form of an earlier release: what is certain is applied, and nothing is asked. */
-  readonly ask: Ask | null;
-  /** False for a form of release 0.9, which is asked only about the headings that it knew. */
-  readonly asksAll: boolean;
+  readonly ask: Ask;
   /** Whether this column's field is only a suggestion so far. */
   isSuggested(question: string): boolean;
 }
@@ -75,14 +72,10 @@ const meaningOptions = (['agreed', 'objected', 'dead', 'allowed'] as const).map(
   label: w[value],
 }));
 
-function meaningsOf(
-  column: ColumnChoice,
-  examples: Examples,
-  ask: Ask | null,
-): Omit<RefusalReading, 'addresses'> {
+function meaningsOf(column: ColumnChoice, examples: Examples, ask: Ask): Omit<RefusalReading, 'addresses'> {
   const [sense, kinds, name] = [readHeading(column.heading), new Set(examples.keys()), columnName(column)];
   const asked = (kind: string, text: string): Meaning | 'agreed' => {
-    const answer = ask?.({
+    const answer = ask({
       name: questionName('refusal-value', plainWords(column.heading) || column.index, kind),
       label: kind === otherKinds ? w.otherValues(name) : w.value(name, text),
       options: meaningOptions,
@@ -108,10 +101,10 @@ function meaningsOf(
   };
 }
 
-function addressesOf(column: ColumnChoice, emails: readonly ColumnChoice[], ask: Ask | null): number[] {
+function addressesOf(column: ColumnChoice, emails: readonly ColumnChoice[], ask: Ask): number[] {
   // These are all one person's addresses.
   if (emails.every((one) => one.field === 'email')) return emails.map((one) => one.index);
-  if (emails.length === 1 || !ask) return emails.slice(0, 1).map((one) => one.index);
+  if (emails.length === 1) return emails.map((one) => one.index);
   const answer = ask({
     name: questionName('refusal-address', plainWords(column.heading) || column.index),
     label: w.address(columnName(column)),
@@ -142,7 +135,7 @@ function isWorthReading(
   );
 }
 
-/** The same for the questions that release 0.9 did not ask. */
+/** The same for a column whose heading is not known to be about mail. */
 function isWorthAsking(target: ImportTarget, column: ColumnChoice, cells: Iterable<string>): boolean {
   const field = fieldOf(target, column);
   // The column that one file created is an ordinary field for the next.
@@ -170,7 +163,6 @@ function confirmedField(
     field?.vocabulary?.read && [...examples.values()].every((text) => !text || field.vocabulary?.knows(text));
   if (certainty === null || (certainty === 'maybe' && isExplained)) return null;
   const kept = column.field ?? mailRefusalField.name;
-  if (!ask) return certainty === 'sure' ? kept : null;
   const name = questionName('refusal', plainWords(column.heading) || column.index);
   const isFree = !field || field.creates || field.decides;
   if (certainty === 'sure' && isFree && isSuggested(name)) return mailRefusalField.name;
@@ -206,7 +198,7 @@ export async function withMailRefusals(
     const field = fieldOf(target, column);
     const sense = readHeading(heading);
     const isRead = field === mailRefusalField || isWorthReading(sense, field, rows.filled(index));
-    const isAsked = asking.asksAll && isWorthAsking(target, column, rows.filled(index));
+    const isAsked = isWorthAsking(target, column, rows.filled(index));
     if (!isRead && !isAsked) return column;
     const examples = await examplesOf(rows.column(index));
     const isPossible = isAsked && mayHoldRefusals(heading, [...examples.keys()], target.subscribes === true);

@@ -58,8 +58,6 @@ export function agreedUnder(
         { value: 'no', label: w.no },
       ],
       remembered: true,
-      released: 'no',
-      withoutChanges: 'no',
     });
     return answer === 'yes';
   });
@@ -99,8 +97,6 @@ export async function settledRefusals(
       { value: 'no', label: w.withdrawsNo },
       { value: 'yes', label: w.withdrawsYes },
     ],
-    released: 'yes',
-    withoutChanges: 'yes',
   });
   return answer === 'no' ? all.filter((one) => !subscribed.has(one.email)) : all;
 }

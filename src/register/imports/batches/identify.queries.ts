@@ -200,7 +200,7 @@ async function settledLines(
       if (sameAs.has(above) || apart.has(above)) sameAs.set(line, actor);
       if (keptNames.has(above)) keptNames.set(line, keptNames.get(above));
     }
-    const keepsName = repeated.has(line) || ticked.respelled?.has(line) === false;
+    const keepsName = repeated.has(line) || !ticked.respelled?.has(line);
     if (remark && keepsName && isNearSpelling(remark.reason) && sameAs.get(line) === remark.slug)
       keptNames.set(line, remark.actors?.[0]);
   }

@@ -23,7 +23,7 @@ async function reviewed(file) {
   const rows = await readRows(file, target, sheet, proposed.headerLine);
   const choices = await withPrivateColumns(proposed, rows, { target, isListed: () => false });
   const review = await reviewChoices({ target, sheet, choices }, async () => rows, { made: choices });
-  await askVisibility(review, { isPublicSource: false, asks: () => true });
+  await askVisibility(review, false);
   const { columns, answers } = await finalColumns(answeredChoices(review), review.rows);
   return { columns, answers, unknown: review.unknown, asked: review.questions.asked, rows: [...review.rows] };
 }

@@ -35,18 +35,14 @@ onPeople(
   },
 );
 
-for (const [name, answers] of Object.entries({
-  'a person may confirm plain euros': { u1: '0' },
-  'a post of release 0.9 keeps the unit that the file states': { checksUnits: '' },
-}))
-  onPeople(name, async (world) => {
-    const lead = await world.enter('mandate/territory-lead');
-    const preview = await checkColumns(lead, await sendOwnFile(lead, millions), {
-      kind: 'startup',
-      ...answers,
-    });
-    assert.equal(await shownTotal(lead, preview), '32 €');
+onPeople('a person may confirm plain euros', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const preview = await checkColumns(lead, await sendOwnFile(lead, millions), {
+    kind: 'startup',
+    u1: '0',
   });
+  assert.equal(await shownTotal(lead, preview), '32 €');
+});
 
 onPeople('rounds of a few euros wait for their unit', async (world) => {
   const lead = await world.enter('mandate/territory-lead');

@@ -167,8 +167,8 @@ onPeople(
   async (world) => {
     const [lead, api] = [await enter(world), await apiAs(world, 'territory-lead')];
     const { path } = await sendOwnFile(lead, sheet);
-    const released = { kind: 'sme', c0: 'name', c3: 'contact_name', c5: 'column:text:new' };
-    await confirmImport(lead, await lead.navigate(path, new URLSearchParams(released)));
+    const posted = { kind: 'sme', c0: 'name', c3: 'contact_name', c5: 'column:text:new' };
+    await confirmImport(lead, await lead.navigate(path, new URLSearchParams(posted)));
     assert.deepEqual(await members(world), []);
     assert.deepEqual(await ownNames(world), ['Cotisation 2026 (2)']);
     assert.equal((await api.all('/contacts')).length, 4);

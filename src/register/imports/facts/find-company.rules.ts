@@ -31,23 +31,13 @@ export function companyQuestion(cell: Cell, { otherTown }: RowCompany, place?: R
   return questionName('company', ...['company', 'siren', 'website', 'email'].map(cell), ...town);
 }
 
-function candidatesOf(
-  { index, contacts, towns }: Directory,
-  { checksRows }: FactsTable,
-  cell: Cell,
-  place?: RowLocation,
-): RowCompany {
+function candidatesOf({ index, contacts, towns }: Directory, cell: Cell, place?: RowLocation): RowCompany {
   const [slug, name] = [cell('slug'), cell('company')];
   // Another program's identifier may stand in that column.
   const isSlug = slug !== '' && (name === '' || index.named(slug)[0]?.slug === slug);
   const clues = { siren: cell('siren'), website: cell('website'), email: cell('email') };
   if (isSlug) return index.find({ name: `/acteurs/${slug}` });
-  return rowCompany(
-    (some) => index.find(some, contacts),
-    { name, ...clues, isCompany: checksRows },
-    place,
-    towns,
-  );
+  return rowCompany((some) => index.find(some, contacts), { name, ...clues, isCompany: true }, place, towns);
 }
 
 export interface RowIdentity {
@@ -67,7 +57,7 @@ export function rowIdentity(
   const { columns, companies = {} } = table;
   const cell: Cell = (name) => cells[columns.findIndex((one) => one.name === name)] ?? '';
   const found = Object.values(companies).includes(anotherCompany)
-    ? candidatesOf(directory, table, cell, place)
+    ? candidatesOf(directory, cell, place)
     : null;
   const question = found ? companyQuestion(cell, found, place) : '';
   const refused =
@@ -85,7 +75,7 @@ function findCompany(
   const siren = sirenIn(cell('siren'));
   if (siren === null && ['slug', 'company', 'website', 'email'].every((name) => cell(name) === ''))
     return 'COMPANY_MISSING';
-  const found = candidatesOf(register, table, cell, place);
+  const found = candidatesOf(register, cell, place);
   const { actor, candidates } = found;
   if (actor !== null || candidates.length === 0) return actor ?? 'COMPANY_UNKNOWN';
   const slug = table.companies?.[companyQuestion(cell, found, place)]?.replace(localSiteAnswer, '');
@@ -118,8 +108,7 @@ export function companyOfRow(
 ): Pick<KnownActor, 'id' | 'name'> | RowFaultCode {
   const found = findCompany(directory, table, cell, place);
   const name = cell('company');
-  if (found === 'COMPANY_UNKNOWN' && table.checksRows && namesNoCompany(name, cell('siren')))
-    return 'NOT_A_NAME';
+  if (found === 'COMPANY_UNKNOWN' && namesNoCompany(name, cell('siren'))) return 'NOT_A_NAME';
   if (found !== 'COMPANY_UNKNOWN' || !directory.createdAt || saysNothing(name)) return found;
   const id = directory.createdAt(line);
   return id === undefined ? (directory.notLocal?.get(line) ?? 'COMPANY_NOT_CREATED') : { id, name };

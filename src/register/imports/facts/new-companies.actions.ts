@@ -3,7 +3,6 @@ import { sql } from 'kysely';
 import { present } from '#kit/base/result.ts';
 import { lazy, withPauses } from '#kit/base/sequence.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { asksChangesField } from '#kit/imports/questions.ts';
 import { reviewChoices } from '#kit/imports/review.ts';
 import { type ChosenRow, type ChosenRows, cellWriter, withoutNameLinks } from '#kit/imports/rows.ts';
 import type { Choices } from '#kit/imports/target.ts';
@@ -67,15 +66,14 @@ function withLines(
   });
 }
 
-/** Adds where each row puts its company, if the page asked about contradicting towns. */
+/** Adds where each row puts its company. */
 export async function withPlaces(
   ctx: Ctx,
   choices: Choices,
   all: ChosenRows,
   table: FactsTable,
 ): Promise<FactsTable> {
-  if (!choices.answers[asksChangesField] || !choices.columns.some(({ field }) => isProfileField(field)))
-    return table;
+  if (!choices.columns.some(({ field }) => isProfileField(field))) return table;
   const locate = locationReader(
     columnsOf({ target: factsTarget, choices, rows: all }),
     await perimeterCodes(ctx),

@@ -2,7 +2,6 @@
 import { counted } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { saysNothing } from '#kit/base/unknown-words.ts';
-import { checksRowsField } from '#kit/imports/questions.ts';
 import type { Review } from '#kit/imports/review.ts';
 import { nameKey } from '#sirene/public.ts';
 import { isAcronymOf, type KnownActor } from '../../actors/known-actor.rules.ts';
@@ -48,7 +47,7 @@ function suggestion({ columns, answers }: Review['choices']): string {
     columns.some(({ field }) => names.includes(field ?? ''));
   const type = answers['factType'] || 'round';
   const listsRounds = has('value', 'round', 'kind') && type === 'round';
-  if (!listsRounds && !(type === 'exit' && answers[checksRowsField])) return 'no';
+  if (!listsRounds && type !== 'exit') return 'no';
   return answers['confidential'] || has('confidential') ? 'team' : 'public';
 }
 
@@ -107,7 +106,5 @@ export function askNewCompanies(
     hint: words.hint(examples.join(', ')),
     options: (['public', 'team', 'no'] as const).map((value) => ({ value, label: words[value] })),
     suggested: isShown || suggested === 'no' ? suggested : undefined,
-    released: 'no',
-    unasked: 'no',
   });
 }

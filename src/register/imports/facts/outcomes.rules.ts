@@ -136,8 +136,6 @@ export interface FileFacts {
   readonly facts: CompactList<GivenFact>;
   /** How many of them each actor has. */
   readonly counts: ReadonlyMap<string, number>;
-  /** A round with the stage and the amount of a stored one is that round. */
-  readonly findsRedated?: boolean | undefined;
   /** Whether the file would have this company's deal, if its list still did. */
   covers?(company: string, fact: FactContent): boolean;
 }
@@ -264,7 +262,7 @@ async function* decideBatch(
   if (replaced.size > 0) for (const id of batch.actorIds) added.set(id, []);
   // What an earlier version of the list gave is corrected by that list's own rules.
   const isFree = ({ importId }: FactReport): boolean => !store.earlier?.importIds.includes(importId ?? '');
-  const redated = redatedRounds(file.findsRedated ? [batch.confidential, batch.others] : [], (id) =>
+  const redated = redatedRounds([batch.confidential, batch.others], (id) =>
     allReports(stored.facts.get(id)).filter(isFree),
   );
   // Confidential rows first: a public copy of one, anywhere in the file, is then skipped.

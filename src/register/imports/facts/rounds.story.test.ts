@@ -142,7 +142,7 @@ onPeople('a file of months is asked for its year, and so is the next one', async
   assert.equal((await preview(lead, 'rounds-month-only.csv')).status, 422);
 });
 
-onPeople('a new company gets what the file says of it, unless the post lacks the answer', async (world) => {
+onPeople('a new company gets what the file says of it, unless none is to be created', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
   const file = [
     'company;description;website;hq;round;amount;date;sectors',
@@ -151,8 +151,7 @@ onPeople('a new company gets what the file says of it, unless the post lacks the
     'Hurlevane;;;Nantes;Seed;lots;2025;',
     'Grivane;;https://other-grivane.example;Lille;Seed;2 M€;2024;',
   ].join('\n');
-  const released = await preview(lead, file, { asksAmounts: '', newCompanies: '' });
-  released.shows(factImportWords.nothing);
+  (await preview(lead, file, { newCompanies: 'no' })).shows(factImportWords.nothing);
   await apply(lead, await preview(lead, file));
   assert.deepEqual([(await listed(world)).length, (await counted(world)).length], [2, 3]);
   const values = await storedRows(world, 'register.standing_value', {

@@ -43,7 +43,6 @@ export function askYear(
       { value: '', label: words.unknown },
     ],
     suggested: years.find((one) => one === stated),
-    unasked: '',
   });
   return answer ? { [monthsYearField]: answer } : {};
 }

@@ -9,10 +9,10 @@ import { doubtOf } from './remarks.rules.ts';
 export async function nearbyNamesakes(
   { rows, present, newCount }: Matches,
   known: ActorIndex,
-  { columns, perimeter: codes = [] }: ImportTerms,
+  { perimeter: codes = [] }: ImportTerms,
 ): Promise<Map<number, RowRemark>> {
   const found = new Map<number, RowRemark>();
-  if (newCount === 0 || codes.length === 0 || !columns.some((one) => one.matchesNearby)) return found;
+  if (newCount === 0 || codes.length === 0) return found;
   const perimeter = perimeterOf(codes);
   const taken = new Set<string>();
   for await (const { row, remarks } of withPauses(rows)) {

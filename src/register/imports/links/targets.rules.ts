@@ -20,29 +20,23 @@ import { NamesByIdentifier, spellingKey } from './identifiers.rules.ts';
 
 const otherNamesMax = 10;
 
-/** Given if the rows are checked: a code then creates nobody, and a doubtful name is not public. */
-interface LinkChecks {
-  /** The new actors that the import will not create. */
-  readonly leftOut: ReadonlySet<string>;
-}
-
 export class LinkTargets {
   readonly #index: ActorIndex;
   readonly #nonCompanies: ReadonlySet<string>;
   readonly #back: ReadonlySet<string>;
-  readonly #checks: LinkChecks | null;
+  readonly #leftOut: ReadonlySet<string>;
   readonly #planned = new Map<string, NewTarget>();
   readonly #bySpelling = new Map<string, string>();
   readonly #byIdentifier = new NamesByIdentifier();
 
-  /** Planned organisations are added to `index`. `back` has the withdrawn ones that the file's rows bring back. */
+  /** Planned organisations are added to `index`. `back` has the withdrawn ones that the file's rows bring back, and `leftOut` the new ones that are not created. */
   constructor(
     index: ActorIndex,
     nonCompanies: ReadonlySet<string>,
     back: ReadonlySet<string>,
-    checks: LinkChecks | null,
+    leftOut: ReadonlySet<string>,
   ) {
-    this.#checks = checks;
+    this.#leftOut = leftOut;
     this.#index = index;
     this.#nonCompanies = nonCompanies;
     this.#back = back;
@@ -54,7 +48,7 @@ export class LinkTargets {
 
   /** By its own name, or else by another that has the same identifier in the file. */
   find(named: TargetName, kind?: Kind | null): readonly KnownActor[] {
-    if (this.#checks && kind === 'academic' && /^\p{Lu}{2,8}$/u.test(named.name)) {
+    if (kind === 'academic' && /^\p{Lu}{2,8}$/u.test(named.name)) {
       // A startup may have a laboratory's acronym as its name.
       const bearers = this.#index.matching({ name: named.name });
       const isStartup = (one: KnownActor): boolean => !one.isNotCompany && one.name !== named.name;
@@ -93,11 +87,7 @@ export class LinkTargets {
     if (which === 'identifiers') this.#readIdentifiers(link);
     if (!kind || which === 'identifiers') return;
     for (const named of this.namesIn(link))
-      if (
-        (named.acronym || which === 'all') &&
-        isTargetName(named.name) &&
-        !(this.#checks && isNotName(named.name))
-      )
+      if ((named.acronym || which === 'all') && isTargetName(named.name) && !isNotName(named.name))
         this.#plan(named, kind);
   }
 
@@ -140,11 +130,7 @@ export class LinkTargets {
   }
 
   #mayBeKnown(name: string): boolean {
-    const checks = this.#checks;
-    return (
-      checks !== null &&
-      this.#index.matching({ name }, true).some((one) => isListed(one) && !checks.leftOut.has(one.id))
-    );
+    return this.#index.matching({ name }, true).some((one) => isListed(one) && !this.#leftOut.has(one.id));
   }
 
   #plan(named: TargetName, kind: Kind): void {

@@ -6,7 +6,6 @@ import { recentResults } from '#kit/base/recent-results.ts';
 import { withPauses } from '#kit/base/sequence.ts';
 import { plainWords } from '#kit/base/text.ts';
 import type { ImportQuestion } from '#kit/imports/questions.ts';
-import { checksRowsField } from '#kit/imports/questions.ts';
 import { answeredChoices, type Review } from '#kit/imports/review.ts';
 import { withoutNameLinks, withoutPageLinks } from '#kit/imports/rows.ts';
 import type { Choices } from '#kit/imports/target.ts';
@@ -67,21 +66,20 @@ const words = {
   leave: { fr: 'Non : ne pas les importer', en: 'No: leave them out' },
 } as const;
 
-/** Sent by the pages that ask these questions. A post with none of the three fields imports every row, as it used to. */
-export const asksPerimeterField = 'asksPerimeter';
-export const perimeterFields: readonly string[] = [asksPerimeterField, 'outside', 'noTown'];
+export const perimeterFields: readonly string[] = ['outside', 'noTown'];
 
+/** Stored with the answers: `none` if the territory had no perimeter. */
+const perimeterKey = 'perimeter';
 const noPerimeter = 'none';
 const noTownAnswers: readonly LocalRows['noTown'][] = ['local', 'unknown', 'team', 'leave'];
 
 /** A namesake of a listed organisation may turn out to be new although nothing was asked: it is imported, and neither counted nor published without a town. */
-export function chosenLocalRows(answers: Choices['answers']): LocalRows | undefined {
-  if (!answers[asksPerimeterField]) return undefined;
-  if (answers[asksPerimeterField] === noPerimeter) return { outside: 'keep', noTown: 'local' };
+export function chosenLocalRows(answers: Choices['answers']): LocalRows {
+  if (answers[perimeterKey] === noPerimeter) return { outside: 'keep', noTown: 'local' };
   const { outside, noTown } = answers;
   return {
     outside: outside === 'leave' ? outside : 'keep',
-    noTown: noTownAnswers.find((one) => one === noTown) ?? (answers[checksRowsField] ? 'team' : 'unknown'),
+    noTown: noTownAnswers.find((one) => one === noTown) ?? 'team',
   };
 }
 
@@ -186,20 +184,12 @@ function suggestions(review: Review, { inside, outside, unread, none }: Sides, t
   const isNational = isOwnList
     ? outside.rows >= 9 * Math.max(inside.rows, 1)
     : outside.rows >= 2 * Math.max(inside.rows, 1);
-  const isChecked = Boolean(choices.answers[checksRowsField]);
-  // Where a file gives only regions or departments, its rows without a town are the ones that may be local.
-  const hasTowns = columnsOf(review).some(
-    ({ field, placeRole }) =>
-      placeRole === 'fallback' || (field !== 'department' && placeFields.test(field ?? '')),
-  );
-  if (isNational) return { outside: 'leave', noTown: hasTowns || isFacts || isChecked ? 'leave' : 'unknown' };
+  if (isNational) return { outside: 'leave', noTown: 'leave' };
   const isLocal = inside.rows >= 9 * outside.rows && (inside.rows > 0 || isOwnList);
   // A round is no reason to list a company from elsewhere, and nor is a list that places more rows outside than inside.
-  const isMostlyElsewhere = isChecked && outside.rows > Math.max(inside.rows, 1);
+  const isMostlyElsewhere = outside.rows > Math.max(inside.rows, 1);
   const elsewhere = (isFacts || isMostlyElsewhere) && !isOwnList ? 'leave' : 'keep';
-  if (!isChecked || (isOwnList && isLocal))
-    return { outside: elsewhere, noTown: isLocal ? 'local' : 'unknown' };
-  if (isLocal && unread.unlisted === 0 && inside.rows >= none.rows)
+  if (isLocal && (isOwnList || (unread.unlisted === 0 && inside.rows >= none.rows)))
     return { outside: elsewhere, noTown: 'local' };
   const unplaced = none.unlisted + unread.unlisted;
   return unplaced > unplacedMax && unplaced > 9 * inside.rows && !isOwnList
@@ -252,9 +242,9 @@ export async function askPerimeter(review: Review, context: PerimeterContext): P
   const state = context.perimeter.length > 0 ? 'yes' : noPerimeter;
   const marked = (more: Choices['answers'] = {}): Review => ({
     ...review,
-    choices: { ...choices, answers: { ...choices.answers, [asksPerimeterField]: state, ...more } },
+    choices: { ...choices, answers: { ...choices.answers, [perimeterKey]: state, ...more } },
   });
-  const companies = choices.answers[checksRowsField] ? context.companies : undefined;
+  const { companies } = context;
   const isOpen =
     companies && questions.asked.some(({ name, answer }) => name === newCompaniesField && !answer);
   const creates =
@@ -267,7 +257,7 @@ export async function askPerimeter(review: Review, context: PerimeterContext): P
   const isUnseen =
     context.areColumnsSent &&
     questions.asked.some(({ name, isSuggested }) => isSuggested && perimeterFields.includes(name));
-  if (!companies || !chosen || isUnseen) return marked();
+  if (!companies || isUnseen) return marked();
   const kept = rowSides.filter((side) => leftOutAs(side, chosen) === null).map((side) => companies[side]);
   return marked(narrowNewCompanies(review, kept));
 }

@@ -7,7 +7,6 @@ import type { LocalRows } from '../../model/import-fields.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
 import { perimeterOf, townSide } from '../../places/in-perimeter.rules.ts';
 import type { ImportTerms, MatchedRow, Matches } from '../plan-import.rules.ts';
-import { checksRows } from '../proposals/row-checks.rules.ts';
 import { isTeamOnly } from '../visibility/rules.ts';
 import { leftOutAs, type RowSide, rowSides } from './side.rules.ts';
 import { actorsOnBothSides } from './sites.rules.ts';
@@ -90,7 +89,7 @@ export async function withLocalRows(
         : met,
     );
   const { sides, unlisted } = await newRows(rows, known);
-  const maySpread = repeated.size > 0 && checksRows(columns);
+  const maySpread = repeated.size > 0;
   const spread = await actorsOnBothSides(maySpread ? rows : [], columns, (actor) => repeated.has(actor));
   const places = perimeterOf(perimeter);
   const isLocal = (actor?: KnownActor): boolean =>

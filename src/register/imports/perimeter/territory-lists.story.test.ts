@@ -92,7 +92,7 @@ onPeople('a row without a recognised town counts only if it is blank and said to
     [{}, 1, 1],
     [{ outside: 'keep', noTown: 'unknown' }, 5, 1],
     [{ outside: 'leave', noTown: 'local' }, 3, 2],
-    [{ asksPerimeter: '', outside: '', noTown: '' }, 5, 3],
+    [{ outside: '', noTown: '' }, 1, 1],
   ];
   for (const [answers, ...expected] of cases) {
     const { done } = await imported(lead, file, answers);

@@ -50,7 +50,6 @@ function givesTown(column: PlacedColumn, isSuggested: boolean, ask: Ask): boolea
       { value: 'no', label: words.no },
     ],
     suggested: isSuggested ? 'yes' : 'no',
-    released: 'no',
     remembered: true,
   });
   return answer === 'yes';

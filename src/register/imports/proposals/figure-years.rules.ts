@@ -8,7 +8,6 @@ import { type ColumnChoice, fieldOf, type ImportTarget } from '#kit/imports/targ
 import type { StoredRows } from '#kit/tables/stored-rows.ts';
 import { headingKey } from '../../model/import-fields.rules.ts';
 import { raisedField, raisedToDateField } from '../column-values.rules.ts';
-import { holdsBrackets } from './figure-columns.rules.ts';
 import { subjectOf } from './figure-headings.rules.ts';
 import type { Changes, Sample } from './samples.rules.ts';
 
@@ -105,13 +104,6 @@ function suggestedYear(column: ColumnChoice, { target, usualYear }: YearContext)
   return /\b(?:raised|leves?)\b/.test(headingKey(column.heading)) ? allYears : undefined;
 }
 
-/** Release 0.8 kept a headcount private unless it held brackets, and so it did with unclear funding. */
-function uncheckedYear(column: ColumnChoice, context: YearContext): string {
-  const isPlainCount =
-    fieldOf(context.target, column)?.isWhole && !holdsBrackets(context.rows.filled(column.index));
-  return isPlainCount ? noYear : (suggestedYear(column, context) ?? noYear);
-}
-
 function askListYear(
   column: ColumnChoice,
   columns: readonly ColumnChoice[],
@@ -127,7 +119,6 @@ function askListYear(
   const own = dating.find((one) => sharesSubject(one, column));
   const datesTotal = !own && fieldOf(target, column)?.isWhole && has(raisedToDateField);
   const suggested = own ? `column-${own.index}` : suggestedYear(column, context);
-  const unchecked = own ? suggested : uncheckedYear(column, context);
   return ask({
     ...yearQuestion(column),
     hint: datesTotal ? words.alsoTotal : words.hint,
@@ -138,7 +129,6 @@ function askListYear(
       ...yearOptions(thisYear),
     ],
     suggested,
-    withoutChecks: unchecked === suggested ? undefined : unchecked,
   });
 }
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { checksRowsField, unanswered } from '#kit/imports/questions.ts';
+import { unanswered } from '#kit/imports/questions.ts';
 import { caseBytes } from '../../../../test/harness/cases.ts';
 import { checkColumns, sendOwnFile } from '../../../../test/harness/import-steps.ts';
 import { storedLinks } from '../../../../test/harness/link-steps.ts';
@@ -90,21 +90,6 @@ onPeople('national and scraped files, imported as proposed, publish nothing inve
   await step('corrections', [], [10, 215, 52.5]);
   await step('portfolio', ['moucherix', 'rachaline', 'uriagel'], [12, 215, 52.5], { visibility: 'public' });
   await step('rounds-correction', [], [12, 215, 50.5]);
-});
-
-onPeople('a post of release 0.8 keeps its effect', async (world) => {
-  const lead = await leadInGrenoble(world);
-  for (const file of ['members', 'laboratories', 'national-regions']) {
-    const columns = await sendOwnFile(lead, caseBytes(`third-import/${file}.csv`), `${file}.csv`);
-    await applied(lead, await checkColumns(lead, columns, { [checksRowsField]: '', noTown: '' }));
-  }
-  assert.deepEqual(await slugs(world, 'team'), []);
-  await storedRow(world, 'register.actor', { slug: 'volcanel' });
-  const undated = await sendOwnFile(lead, 'Nom;Ville;Effectif;Levée de fonds\nAlvor;Vif;120;2000000');
-  const { action, fields } = undated.form('Aperçu');
-  const sent = Object.entries(fields).filter(([name]) => name !== checksRowsField && !/^year-/.test(name));
-  await applied(lead, await lead.navigate(action, new URLSearchParams(sent)));
-  assert.equal((await headline(lead))[1], 169);
 });
 
 onPeople('a file of people is sent to their own import', async (world) => {

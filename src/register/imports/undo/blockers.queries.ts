@@ -53,18 +53,13 @@ export async function laterMerges(db: ReadDb, importId: string): Promise<{ id: s
 }
 
 /**
- * What keeps an import from being undone, or null: a value of it that the team chose to show; values that something else brought to
+ * What keeps an import from being undone, or null: a value of it that the team chose to show; values or facts that something else brought to
  * an actor it created; a link of such an actor; a later merge that cannot be undone with it; a legal unit that a person matched;
  * a later version of its list.
  * A town that it lacked, or a number of local jobs, does not: the import's own task asks for them.
  * A unit that was matched automatically is undone with the import.
- * `withFacts` adds later imports of facts about an actor it created. Only the page asks for that: a released post ignores them.
  */
-export async function undoBlockers(
-  db: ReadDb,
-  importId: string,
-  { withFacts = false }: { readonly withFacts?: boolean } = {},
-): Promise<UndoBlockers | null> {
+export async function undoBlockers(db: ReadDb, importId: string): Promise<UndoBlockers | null> {
   const inseparable: string[] = [];
   for (const { id } of await laterMerges(db, importId))
     if ((await mergeBlockers(db, id)).length > 0) inseparable.push(id);
@@ -100,7 +95,7 @@ export async function undoBlockers(
     select distinct 'LATER_IMPORT', a.slug, a.name, i.id
       from register.standing_company_fact as f join register.actor as a on a.id = f.actor_id
       join register.import as i on i.id = f.import_id
-      where ${withFacts}::boolean and i.id <> ${importId}::uuid and (select true
+      where i.id <> ${importId}::uuid and (select true
         from (select import_id, outcome from register.import_row where actor_id = f.actor_id offset 0) as r
         where r.import_id = ${importId}::uuid and r.outcome = 'created' limit 1)
     union all

@@ -13,7 +13,7 @@ import { type UndoBlockers, undoBlockers } from './blockers.queries.ts';
 
 /** The form that undoes an import, or the later work to undo first. */
 export async function undoSection(visit: Visit, one: ImportNow): Promise<VNode> {
-  const blockers = await undoBlockers(visit.ctx.db, one.id, { withFacts: true });
+  const blockers = await undoBlockers(visit.ctx.db, one.id);
   if (blockers === null) return <undoForm.Form visit={visit} thing={one} />;
   return (
     <section class="stack" aria-labelledby="undo">

@@ -135,7 +135,6 @@ export async function earlierLists(
   ctx: Reader,
   one: ImportNow,
   review: Review,
-  mayCorrect: boolean,
 ): Promise<EarlierLists | null> {
   const { choices, rows, questions, target } = review;
   const isFacts = target === factsTarget;
@@ -152,7 +151,7 @@ export async function earlierLists(
     all,
     (last) => last.isSameSource || likeness(headings, last) >= 0.6,
   );
-  const figures = mayCorrect && !isFacts ? figureFields(choices) : [];
+  const figures = isFacts ? [] : figureFields(choices);
   const withSameFigure = await candidatesFor(ctx, one, all, (last) =>
     figureFields(last).some((field) => figures.includes(field)),
   );

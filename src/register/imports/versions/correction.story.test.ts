@@ -45,14 +45,11 @@ onPeople('a short file, sent as proposed, corrects some figures of a list', asyn
   assert.equal((await headline(lead))[1], 95);
 });
 
-onPeople('a different list corrects nothing, and neither does a post without an answer', async (world) => {
+onPeople('a different list corrects nothing', async (world) => {
   const lead = await leadInGrenoble(world);
   await imported(lead, list(10, 10, 10, 10, 10, 10, 10), 'liste.csv', 70);
   const columns = await sendOwnFile(lead, 'Nom;Effectif 2025\nAérolia;15', 'autre.csv');
   await applied(lead, await checkColumns(lead, columns, { [replacesField]: noList }));
-  const unasked = await sendOwnFile(lead, 'Nom;Effectif 2025\nKinétra;15', 'programme.csv');
-  for (const field of unasked.root.querySelectorAll(`[name="${replacesField}"]`)) field.remove();
-  await applied(lead, await checkColumns(lead, unasked, {}));
   assert.equal((await headline(lead))[1], 70);
 });
 

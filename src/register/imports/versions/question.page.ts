@@ -1,6 +1,4 @@
 // Asks which earlier import a file replaces or corrects.
-import type { Form } from '#kit/http/form.ts';
-import { asksChangesField } from '#kit/imports/questions.ts';
 import type { Review } from '#kit/imports/review.ts';
 import type { Reader } from '../../core/territory.queries.ts';
 import type { ImportNow } from '../queries.ts';
@@ -20,12 +18,17 @@ function withVersions({ earlier, choices }: Candidate): string[] {
   return [earlier.id, ...(earlierVersions(choices.answers) ?? [])];
 }
 
-export async function askReplaced(ctx: Reader, one: ImportNow, review: Review, form?: Form): Promise<Review> {
-  // A post without an answer corrects nothing, as in release 0.7.
-  const lists = await earlierLists(ctx, one, review, form?.text(replacesField) !== '');
-  if (!lists) return review;
-  const { all, candidates, likely, correctable } = lists;
+/** An import of an earlier release may not say which ones it followed. Up to 0.10, `asksChanges` was stored with those that did. */
+function hasUnknownVersions({ choices: { answers } }: Candidate): boolean {
+  return (answers[versionsField] ?? answers['asksChanges']) === undefined;
+}
+
+export async function askReplaced(ctx: Reader, one: ImportNow, review: Review): Promise<Review> {
+  const lists = await earlierLists(ctx, one, review);
   const { choices, questions } = review;
+  if (!lists)
+    return { ...review, choices: { ...choices, answers: { [versionsField]: '', ...choices.answers } } };
+  const { all, candidates, likely, correctable } = lists;
   const likelyCorrected = correctable.find(({ isLikely }) => isLikely);
   const answer = questions.ask({
     name: replacesField,
@@ -45,11 +48,10 @@ export async function askReplaced(ctx: Reader, one: ImportNow, review: Review, f
     suggested: likely[0]?.earlier.id ?? (likelyCorrected ? correctionOf(likelyCorrected.earlier.id) : noList),
   });
   const chosen = candidates.filter(({ earlier }) => earlier.id === answer);
-  // Imports that were never asked, as in earlier releases, do not say which ones they followed.
-  const isUnasked = (other: Candidate): boolean => !other.choices.answers[asksChangesField];
-  const versions = [...chosen, ...(chosen.some(isUnasked) ? likely.filter(isUnasked) : [])].flatMap(
-    withVersions,
-  );
+  const versions = [
+    ...chosen,
+    ...(chosen.some(hasUnknownVersions) ? likely.filter(hasUnknownVersions) : []),
+  ].flatMap(withVersions);
   const corrected = correctable
     .filter(({ earlier }) => correctionOf(earlier.id) === answer)
     .flatMap(withVersions);

@@ -22,7 +22,7 @@ export function correctedList(answers: Choices['answers']): string | undefined {
   return answer?.startsWith(correctionPrefix) ? answer.slice(correctionPrefix.length) : undefined;
 }
 
-/** Undefined if the question was not asked. */
+/** Undefined for an import of an earlier release. */
 export function earlierVersions(answers: Choices['answers']): string[] | undefined {
   return answers[versionsField]?.split(' ').filter(Boolean);
 }

@@ -94,8 +94,6 @@ onPeople('a round placed elsewhere follows the answer, until its import is undon
     assert.deepEqual(await headline(lead), [1, 90, 0]);
   }
   await storedRow(world, 'register.pair_decision', { verdict: 'apart' });
-  await imported(lead, file, { asksChanges: '' });
-  assert.deepEqual(await headline(lead), [1, 90, 80e6]);
 });
 
 onPeople('a next version leaves hand edits and other sources, and is undone first', async (world) => {

@@ -63,15 +63,6 @@ const words = {
   published: { fr: 'Tout le monde (public)', en: 'Everyone (public)' },
 } as const;
 
-/** Sent by the pages that ask these questions. Without it, an unanswered one is not asked, and everything is public as it used to be. */
-export const asksVisibilityField = 'asksVisibility';
-
-export interface VisibilityContext {
-  readonly isPublicSource: boolean;
-  /** Whether the question of this name is asked. */
-  asks(name: string): boolean;
-}
-
 const describedFields = /^(?:name|other_names|slug|version|commune|address|contact_|source_|link_|figure:)/;
 
 async function statusColumns({ choices, rows }: Review): Promise<StatusColumn[]> {
@@ -104,7 +95,7 @@ function askValues({ index, heading, values }: StatusColumn, ask: Ask, inDoubt?:
 }
 
 /** Nothing is preselected where a column may mark prospects and Totem cannot tell which. */
-async function askCompanies(review: Review, { isPublicSource }: VisibilityContext): Promise<void> {
+async function askCompanies(review: Review, isPublicSource: boolean): Promise<void> {
   const { ask } = review.questions;
   const all = await statusColumns(review);
   const offered = all.filter(({ values }) => values.size <= statusValuesMax);
@@ -158,9 +149,9 @@ function holdsAccounts({ target, choices: { columns, answers }, rows }: Review):
   return !answers['confidential'] && (named.some(isOfAccounts) || columns.some(namesAccounts));
 }
 
-export async function askVisibility(review: Review, context: VisibilityContext): Promise<void> {
-  if (review.target !== factsTarget && context.asks('visibility')) await askCompanies(review, context);
-  if (!context.asks('accounts') || !holdsAccounts(review)) return;
+export async function askVisibility(review: Review, isPublicSource: boolean): Promise<void> {
+  if (review.target !== factsTarget) await askCompanies(review, isPublicSource);
+  if (!holdsAccounts(review)) return;
   review.questions.ask({
     name: 'accounts',
     label: words.accounts,
@@ -169,7 +160,7 @@ export async function askVisibility(review: Review, context: VisibilityContext):
       { value: 'confidential', label: words.confidential },
       { value: 'public', label: words.published },
     ],
-    suggested: context.isPublicSource ? 'public' : 'confidential',
+    suggested: isPublicSource ? 'public' : 'confidential',
   });
 }
 

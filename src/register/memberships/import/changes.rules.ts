@@ -56,7 +56,6 @@ function updatedTerms(group: Group, entry: Entry, plan: Planning): [terms: Terms
       update: personWords.takeFile,
       add: mayAdd && questions.instalment,
     }),
-    released: isPaidSince ? 'update' : 'keep',
   };
   const facts = questions.difference(termsText(held, plan.lang), termsText(terms, plan.lang))[plan.lang];
   const answer = plan.askAbout(group, question, facts);
@@ -75,7 +74,7 @@ export function planCancelled(group: Group, plan: Planning): ImportedMembership 
   const entries = group.entries.filter((one) => one.order !== 'valid');
   const isRecorded = !row.id.startsWith(newPrefix);
   const options = optionsOf({ unpaid: questions.markUnpaid, keep: personWords.keepRecorded });
-  const question = { name: 'cancelled', label: questions.cancelled, options, released: 'keep' };
+  const question = { name: 'cancelled', label: questions.cancelled, options };
   const isNews = isRecorded && row.paid && plan.imported.get(row.id)?.paid !== false;
   if (isNews && plan.askAbout(group, question, rowsText(entries, plan.lang)) === 'unpaid') {
     const amounts = entries.flatMap(({ duesCents }) => (duesCents ? [duesCents, -duesCents] : []));
@@ -112,7 +111,7 @@ function withFileDetails(group: Group, entry: Entry, row: Membership, plan: Plan
     update: personWords.takeFile,
     add: given.length > 0 && questions.instalment,
   });
-  const question = { name: 'payment-differs', label: questions.differs, options, released: 'keep' };
+  const question = { name: 'payment-differs', label: questions.differs, options };
   const facts = questions.difference(paymentText(held, plan.lang), paymentText(updated, plan.lang));
   const answer = plan.askAbout(group, question, facts[plan.lang]);
   return answer === 'add' ? withAdded(row, entry) : answer === 'update' ? updated : row;

@@ -55,7 +55,6 @@ function combined(group: Group, [first, ...others]: readonly [Entry, ...Entry[]]
     name: isSame ? 'same-rows' : 'several-rows',
     label: questions.severalRows,
     options,
-    released: 'first',
   };
   const instalments = paymentsOf(all);
   const isListed = instalments.length === all.length && areInstalments(group.row, instalments);
@@ -119,7 +118,6 @@ export function settled(group: Group, plan: Planning): Entry[] {
     name: 'refund',
     label: questions.refund,
     options,
-    released: isNegative && !refund?.isDeclined ? 'deduct' : 'ignore',
   };
   const answer =
     refund &&

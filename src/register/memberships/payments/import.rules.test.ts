@@ -64,13 +64,13 @@ test('a file’s payment is recorded, recognised or asked about, and its second 
     [dues(150), payments('150;B'), {}, 'known-payment'],
     [dues(150), payments('150;B'), { 'known-payment': 'add' }, '150+150 of 300 paid'],
     [dues(100), payments('50;B'), {}, 'instalment'],
-    [dues(100), payments('50;B'), { asks: '' }, '100 of 300'],
+    [dues(100), payments('50;B'), { instalment: 'keep' }, '100 of 300'],
     [dues(100), payments('50;B'), { instalment: 'add' }, '100+50 of 300'],
     [dues(100), payments('250;B'), { instalment: 'add' }, '100+250 of 300 paid'],
     [dues(100), payments('250;B'), { instalment: 'update' }, '100+150 of 250 paid'],
     [dues(), payments('100;A'), {}, 'instalment'],
     [dues(), payments('100;A'), { instalment: 'add' }, '100 of 300'],
-    [dues(), payments('100;A'), { asks: '' }, '100 of 100 paid'],
+    [dues(), payments('100;A'), { instalment: 'update' }, '100 of 100 paid'],
     [dues(300), payments('50;B'), { 'amount-differs': 'add' }, '300+50 of 350 paid'],
     [null, payments('150;A', '150;B'), { 'same-rows': 'sum' }, '150+150 of 300 paid'],
     [dues(100), total(250), {}, '100+150 of 300'],
@@ -163,7 +163,10 @@ test('a file that names nobody is told which columns would do', async () => {
 test('a date, a reference and an amount are asked about, so that equal instalments both count', async () => {
   const file = (day: number) => `Date;Référence;Montant;Organisation\n${day}/01/2026;COT-13;150,00;Kerlum`;
   assert.equal((await imported(dues(), file(13))).text, 'are-payments');
-  assert.equal((await imported(dues(), file(13), { asks: '' })).text, '150 of 150 paid');
+  assert.equal(
+    (await imported(dues(), file(13), { 'are-payments': 'no', paid: 'yes', differs: 'update' })).text,
+    '150 of 150 paid',
+  );
   const answers = { 'are-payments': 'yes', instalment: 'add' };
   const { row } = await imported(dues(), file(13), answers);
   assert.equal((await imported(row, file(14), answers)).text, '150+150 of 300 paid');

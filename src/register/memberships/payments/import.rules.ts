@@ -143,7 +143,6 @@ export function withInstalments(
         label: questions.isKnown,
         options: optionsOf({ known: questions.known, add: questions.another }),
         suggested: totalOf([...fresh, ...alike]) === due ? undefined : 'known',
-        released: 'known',
       },
       alike,
     ) !== 'add';
@@ -156,8 +155,7 @@ export function withInstalments(
     update: total >= (held.receivedCents ?? 0n) && questions.wholeDues,
     keep: personWords.keepRecorded,
   });
-  const released = held.receivedCents === 0n ? 'update' : 'keep';
-  const answer = ask({ name: 'instalment', label: questions.isInstalment, options, released }, added);
+  const answer = ask({ name: 'instalment', label: questions.isInstalment, options }, added);
   if (answer === 'add') return withImported(held, added);
   if (answer !== 'update') return held;
   const lowered = withDues(held, total);
@@ -180,7 +178,6 @@ export function withImportedTotal(held: Membership, given: FilePayment, asker: A
     name: 'total-or-instalment',
     label: questions.isTotal,
     options: optionsOf({ total: questions.total, add: questions.another }),
-    released: 'total',
   };
   const isOwn =
     received > 0n &&
