@@ -24,10 +24,10 @@ export async function upload(
   who: Visitor,
   statement: string | Buffer,
   name = 'releve.xml',
-  notify?: string,
+  notify = 'yes',
 ): Promise<SeenPage> {
   const body = new FormData();
-  if (notify) body.set('notify', notify);
+  body.set('notify', notify);
   body.set('files', new File([Buffer.from(statement)], name));
   const answer = await who.raw('/financements/releves/depot', { method: 'POST', body });
   const next = answer.headers.get('location');
