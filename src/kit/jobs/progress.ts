@@ -101,7 +101,7 @@ export function jobOn(ctx: JobCtx, subject: string): JobOnRecord | null {
   return { state: job.state, progress: job.progress, location: job.answer?.headers.get('location') ?? null };
 }
 
-/** For a route that was released so: if the rest of the work lasts, a program is sent to this page, which shows the progress. */
+/** If the rest of the work lasts, a program is sent to this page, which shows the progress. */
 export function redirectProgramsTo(visit: Visit, path: string): void {
   const job = jobOf(visit.ctx);
   if (job) job.forPrograms = { answer: () => redirect(visit, path), since: performance.now() };
