@@ -43,7 +43,6 @@ const notPages = [
   '/journal/horodatages/:number',
   '/logos/:hash',
   '/logos/acteurs/:hash',
-  '/territoire/logos/:id',
   '/actualites/:slug/images/:id',
   '/pages/texte/illustrations/:id',
   '/site/illustrations/:id',

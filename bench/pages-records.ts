@@ -102,7 +102,7 @@ async function inSurvey(as: Site): Promise<SeenPage[]> {
     await company.get(link),
     await lead.get(`${survey}/invitations`),
     await lead.get(`${survey}/reponses`),
-    await lead.get('/territoire/demandes'),
+    await lead.get('/territoire/a-traiter?origine=ajouts'),
   ];
 }
 
@@ -154,7 +154,7 @@ async function inRegister(as: Site): Promise<SeenPage[]> {
       once: randomUUID(),
     }),
     await batchPreview(lead),
-    await lead.get('/acteurs/corrections'),
+    await lead.get('/territoire/a-traiter?origine=corrections'),
     await lead.get('/territoire/liens-personnels'),
     await lead.get('/acteurs/faits-entreprises'),
     await lead.get('/repertoire?q=atelier'),

@@ -51,10 +51,7 @@ test('5,000 communes are accepted as a territory, less those of a department amo
 
 test('ranges and counts are checked before they are expanded', () => {
   assert.equal(seatNumbersIn(formWith({ seats: listOf(1000, (rank) => String(rank + 1)) })).length, 1000);
-  assert.deepEqual(
-    seatNumbersIn(formWith({ seats: listOf(1001, (rank) => `${rank}-${rank + 999}`).join() })),
-    [0],
-  );
+  assert.deepEqual(seatNumbersIn(formWith({ seats: '1-999' })), [0]);
   const counts = Object.fromEntries(
     listOf(200, (rank) => `rules.${rank}.values.count`).map((name) => [name, 200]),
   );

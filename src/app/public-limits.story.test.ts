@@ -71,12 +71,17 @@ onPeople(
     const forms = {
       'register.submission': (email: string) => askToBeListed(visitor, { name: 'Bioxa', email }),
       'register.introduction': (email: string) =>
-        visitor.post('/acteurs/algolab/mise-en-relation', { author: 'Ana', message: 'Bonjour', email }),
+        visitor.post('/territoire/mise-en-relation?company=algolab', {
+          company: 'algolab',
+          author: 'Ana',
+          message: 'Bonjour',
+          email,
+        }),
     };
     for (const [table, ask] of Object.entries(forms)) {
       world.at('2026-11-23T09:00:00Z');
       await ask('first@exemple.invalid');
-      await copyRow(world, table, 998, `'id', md5(n::text)::uuid`);
+      await copyRow(world, table, 998, `'id', md5(n::text)::uuid, 'request_id', md5(n::text)::uuid`);
       world.at('2026-11-23T12:00:00Z');
       assert.equal((await ask('second@exemple.invalid')).status, 200);
       assertWait(await ask('third@exemple.invalid'), 21, 'third@exemple.invalid');

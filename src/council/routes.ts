@@ -22,7 +22,6 @@ import { papersRoutes } from './papers/routes.ts';
 import type { PublicNames } from './papers/slides.page.tsx';
 import { pastVoteRoutes } from './past-votes/routes.ts';
 import { positionRoutes } from './positions/routes.ts';
-import { issueCorrectedExtracts } from './publication/publish.page.tsx';
 import { publicationRoutes } from './publication/routes.ts';
 import { rehearsalRoutes } from './rehearsal/routes.ts';
 import { replayRoutes } from './replay/routes.ts';
@@ -54,7 +53,7 @@ export function councilRoutes({
     ...convocationRoutes,
     ...sendingRoutes(withheldNames),
     ...correctionRoutes,
-    ...deliberationRoutes(issueCorrectedExtracts),
+    ...deliberationRoutes,
     ...deskRoutes(recount, publicNames),
     ...exportRoutes,
     ...memberRoutes,

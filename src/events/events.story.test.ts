@@ -324,8 +324,6 @@ onPeople(
       ['bob', 2025],
     ] as const)
       await api.done('POST', '/memberships', { name: person, email: address(person), year });
-    // A released post knows nothing of the option.
-    await team.post(`${events}/${id}/modifier`, { registration: 'yes' });
     const visitor = new Visitor(createApp({ ...world.parts, demo: false, smtp: true }));
     const form = (await visitor.get(`/agenda/${id}`)).form(agendaWords.register);
     for (const [person, given] of [
@@ -398,7 +396,7 @@ onPeople('an event’s questions are answered, corrected, exported, copied and e
   await visitor.send(own.form(eventWords.save), { name: 'Ana', reply1: 'Zqlégumes' });
   const row = await storedRow(world, 'events.registration', { name: 'Ana' });
   await lead.post(editor, { act: 'remove', key: '2' });
-  await lead.post(`${list}/${row.id}`, { organisation: 'Algo' });
+  await saveForm(lead, `${list}/${row.id}`, { organisation: 'Algo' });
   const { territory_id } = await storedRow(world, 'events.event', { id });
   const reader = { ...world.ctx, territory: await findScope(world.ctx, 'territory', String(territory_id)) };
   const subject = { ids: [], names: ['Algo Lab SAS'] };

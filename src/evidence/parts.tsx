@@ -5,7 +5,6 @@ export { ReportedFact } from './commitments/reports.component.tsx';
 export { figureAddress } from './core/figure.rules.ts';
 export { correctionScreens } from './corrections/form.component.tsx';
 export { CorrectionLink, Corrections } from './corrections/list.component.tsx';
-export { percentageCheck } from './editing/figure-fields.component.ts';
 export {
   privateFigureFields,
   privateFigureOf,

@@ -69,7 +69,9 @@ onPeople('the team orders its headline figures, and is asked before anything is 
   assert.equal((await reader.get(published)).status, 404);
   (await askToPublish(lead, await edit({ internal: 'no' }))).lacks(publishWords.internal);
 
-  await lead.post(draft, { seen: (await lead.get(draft)).form(w.publish).fields.seen });
+  const asked = await lead.post(draft, { seen: (await lead.get(draft)).form(w.publish).fields.seen });
+  assert.deepEqual(await storedRows(world, 'reports.edition'), []);
+  await lead.send(asked.form(publishWords.confirm));
   const report = await reader.get(published);
   assert.deepEqual(reportHeadlines(report), [label('members'), label('companies')]);
   report.lacks(label('unpaidMembers'));

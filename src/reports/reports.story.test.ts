@@ -17,7 +17,12 @@ import {
   reportHeadlines,
 } from '../../test/harness/report-steps.ts';
 import { storedRow } from '../../test/harness/stored.ts';
-import { answerSurvey, createSurvey, downloadLinks } from '../../test/harness/survey-steps.ts';
+import {
+  addSurveyQuestions,
+  answerSurvey,
+  createSurvey,
+  downloadLinks,
+} from '../../test/harness/survey-steps.ts';
 import { territoryLead } from '../../test/harness/territories.ts';
 import type { Visitor } from '../../test/harness/visitor.ts';
 import { filled } from '../../test/harness/wording.ts';
@@ -119,7 +124,7 @@ onPeople('a report is published, frozen, compared with, corrected and withdrawn'
   assert.equal((await reader.get('/territoires/armor/rapports-annuels/2025')).status, 404);
   const empty = await draftReport(neighbour, 2025);
   const blocked = empty.form(w.publish);
-  assert.equal((await neighbour.post(blocked.action, blocked.fields)).status, 422);
+  assert.equal((await neighbour.post(blocked.action, { ...blocked.fields, step: 'publish' })).status, 422);
 
   await lead.submit(await lead.get(`${team}/2025/retrait`), w.withdrawTitle.fr, {
     [w.withdrawalReason.fr]: 'Chiffres à revoir',
@@ -161,22 +166,21 @@ onPeople('a report counts members, events, survey answers and the cohort', async
   const survey = await createSurvey(lead, {
     year: '2025',
     closesOn: '2027-02-28',
-    'question-1-label': 'Exportez-vous',
-    'question-1-type': 'boolean',
-    'question-2-label': 'Embauches',
-    'question-2-type': 'number',
-    'question-3-label': 'Remarques',
-    'question-3-type': 'text',
+  });
+  await addSurveyQuestions(lead, survey, {
+    'Exportez-vous': 'boolean',
+    Embauches: 'number',
+    Remarques: 'text',
   });
   const links = [
     ...(await downloadLinks(lead, '/territoire/acteurs/selection/enquete?selection=tout')).values(),
   ];
   for (const [rank, link] of links.slice(0, 5).entries())
     await answerSurvey(world.visitor(), link, {
-      question_1: rank === 0 ? 'no' : 'yes',
-      question_2: String(rank + 1),
-      question_3: 'zqtext',
-      confidential: rank < 2 ? [] : ['question_1', 'question_2'],
+      reply13: rank === 0 ? 'no' : 'yes',
+      reply14: String(rank + 1),
+      reply15: 'zqtext',
+      confidential: rank < 2 ? [] : ['question_13', 'question_14'],
     });
   const decision = await lead.get(`${survey}/reponses/decision?selection=tout`);
   await lead.submit(decision, decision.root.querySelector('main form[method=post] button')?.text ?? '');
@@ -218,7 +222,10 @@ onPeople('a report counts members, events, survey answers and the cohort', async
   );
   await lead.post('/acteurs/alpha/restaurer', {});
   const { action, fields } = (await lead.get(`${team}/2025/modifier`)).form(w.save.fr);
-  assert.doesNotMatch((await lead.post(action, { ...fields, 'show-2025-question_2': '' })).text, /Embauches/);
+  assert.doesNotMatch(
+    (await lead.post(action, { ...fields, 'show-2025-question_14': '' })).text,
+    /Embauches/,
+  );
 
   assert.equal(report.root.querySelector('#jobs h2')?.text, sectionTitles.jobs.fr);
   assert.equal(report.root.querySelector('#goals h2')?.text, 'Objectifs');

@@ -147,7 +147,7 @@ test('an actor denies a fact by a box, the team accepts, and what the others say
 
   const lead = await street.silently('territory-lead', { reducedMotion: 'reduce' });
   const keys = keyboardOf(lead.page);
-  await lead.opens('/acteurs/corrections');
+  await lead.opens('/territoire/a-traiter?origine=corrections');
   await keys.enters('link', /Linksium, Correction/);
   await lead.page.waitForURL(/fiche=/);
   await lead.reads('à retirer : la valeur « GIFT » est fausse ou périmée');
@@ -184,7 +184,7 @@ test('the old address of a merged profile leads on, and a form that was open wri
   await visitor.opens('/acteurs/minatec/revendication');
   await visitor.heading('Corriger ou revendiquer la page : Linksium');
   await look(visitor.page);
-  await lead.opens('/acteurs/doublons');
+  await lead.opens('/territoire/a-traiter?origine=doublons');
   await look(lead.page);
 });
 
@@ -198,7 +198,7 @@ async function lookingAt(page: Page): Promise<Page> {
 test('the reference says otherwise: read, accept by the keyboard, take back', async () => {
   const lead = await street.silently('territory-lead', { reducedMotion: 'reduce' });
   const keys = keyboardOf(lead.page);
-  await lead.opens('/acteurs/propositions');
+  await lead.opens('/territoire/a-traiter?origine=sirene');
   await lead.reads('Cessées', 'Déménagées', 'Données Sirene à enregistrer pour 2 unités légales');
   await look(lead.page);
   await keys.enters('button', 'Enregistrer les données actuelles');

@@ -1,4 +1,5 @@
 // What the staff do around a founder's journey, over HTTP. All companies and people are fictitious.
+
 import { callWords as grantWords } from '#funding/calls/messages.ts';
 import { rehearsalIbans, rehearsalSirets } from '#funding/example/example.ts';
 import { envelopeFormWords } from '#funding/ledger/messages.ts';
@@ -9,7 +10,6 @@ import { callWords as placeWords } from '#outreach/calls/messages.ts';
 import { winnerWords } from '#outreach/winners/messages.ts';
 import { mailingWords } from '#people/outbox/mailing.messages.ts';
 import { companySettingsPath } from '#register/companies/settings.rules.ts';
-import { submissionWords } from '#register/submissions/messages.ts';
 import { invitationWords } from '#register/survey/messages.ts';
 import { checklistWords, settingsWords } from '#site/settings/messages.ts';
 import { issueSetUpLink } from '#site/settings/set-up.actions.ts';
@@ -17,6 +17,7 @@ import { saveForm } from '../harness/actor-steps.ts';
 import { publishEvent } from '../harness/community-steps.ts';
 import { inviteCompany } from '../harness/company-steps.ts';
 import { decideAll } from '../harness/inbox-steps.ts';
+import { askAndConfirm } from '../harness/introduction-steps.ts';
 import { announceMission, callDetails } from '../harness/place-steps.ts';
 import { storedRow } from '../harness/stored.ts';
 import { createSurvey } from '../harness/survey-steps.ts';
@@ -91,13 +92,8 @@ export async function remindOfDues(team: Visitor): Promise<void> {
   await team.send(form.form(mailingWords.send), { subject: 'Cotisation', text: 'Merci de la régler.' });
 }
 
-export async function forwardIntroduction(team: Visitor, investor: Visitor, slug: string): Promise<void> {
-  const form = await investor.get(`/acteurs/${slug}/mise-en-relation`);
-  await investor.send(form.form(submissionWords.send), {
-    author: 'Inès (fictive)',
-    email: 'ines@fonds.invalid',
-    message: 'Pouvons-nous échanger ?',
-  });
+export async function forwardIntroduction(world: World, team: Visitor, slug: string): Promise<void> {
+  await askAndConfirm(world, [slug], 'ines@fonds.invalid');
   await decideAll(team, 'origine=mises-en-relation', 'accept');
 }
 

@@ -198,7 +198,7 @@ test('a founder does everything with one account, types no fact twice, and hands
   const laterMail = {
     survey: () => staff.sendSurvey(team, 'Enquête 2025', '2025'),
     dues: () => staff.remindOfDues(team),
-    introduction: () => staff.forwardIntroduction(team, visitorAt(url), String(slug)),
+    introduction: () => staff.forwardIntroduction(world, team, String(slug)),
     mission: () => staff.askAboutMission(world, team),
     grant: () => staff.askAboutGrant(world, team),
   };

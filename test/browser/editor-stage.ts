@@ -51,7 +51,7 @@ export async function writer(text: string | null, mandate = 'territory-lead'): P
   if (text !== null) {
     const version =
       /name="version" value="(\d+)"/.exec(await (await page.request.get(question)).text())?.[1] ?? '';
-    await post(question, { text, version, syntax: '2', act: 'save' });
+    await post(question, { text, version, act: 'save' });
   }
   const editor = page.locator('#f-text-editor');
   const open = (): Promise<void> => page.goto(question).then(() => editor.waitFor());

@@ -203,7 +203,7 @@ async function mergesDoubles(walker: Walker): Promise<void> {
     ['4DViews', /4D VIEW.*, Doublon/],
     ['Apix Technology', /ANALYTICAL.*, Doublon/],
   ] as const) {
-    await walker.opens('/acteurs/doublons');
+    await walker.opens('/territoire/a-traiter?origine=doublons');
     await walker.follows(pair);
     await walker.follows('Comparer en détail');
     await walker.heading('Comparer deux organisations');

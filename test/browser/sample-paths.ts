@@ -83,7 +83,6 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/acteurs/:slug/revendication/envoi': '/acteurs/minalogic/revendication/envoi',
   // A personal link is made fresh, and nobody asks anything in the example: test/browser/claim.test.ts does, and looks.
   '/acteurs/:slug/correction/:token': null,
-  '/acteurs/corrections/:id': null,
   '/territoire/liens-personnels/:id': null,
   // Nothing is imported in the example: test/browser/import.test.ts brings a list in and looks.
   '/acteurs/imports/:id': null,

@@ -115,7 +115,7 @@ export async function decide(
   const form = page.form(decidingWords.preview);
   const preview = await team.send(form, {
     ...fields,
-    ...('lineAsked' in form.fields && { lineOpen: true }),
+    ...(page.root.querySelector('[name=lineOpen]') && { lineOpen: true }),
     refusalReasons: 'Trop peu de places.',
   });
   return preview.status === 200 ? team.send(preview.form(decidingWords.confirm)) : preview;

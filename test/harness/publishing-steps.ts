@@ -53,7 +53,7 @@ export async function chooseOwnFigures(
   state: string,
 ): Promise<SeenPage> {
   const { action, fields } = (await manager.get(ownPage)).form(ownPageWords.save);
-  return manager.post(action, { act: 'figures', listed: String(fields['listed']), [group]: state });
+  return manager.post(action, { ...fields, headcount: '', accounts: '', funding: '', [group]: state });
 }
 
 export async function saveOwnNeeds({ manager }: TestCompany, answers: Answers): Promise<SeenPage> {

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
 import { submissionWords } from '#register/submissions/messages.ts';
 import { invitationWords, questionnaireWords } from '#register/survey/messages.ts';
 import { saveForm } from './actor-steps.ts';
@@ -14,6 +15,14 @@ export async function createSurvey(lead: Visitor, fields: Fields = {}, query = '
   const created = await saveForm(lead, `/territoire/enquetes/nouvelle${query}`, fields);
   assert.match(created.path, /\/invitations$/, created.text);
   return created.path.replace(/\/invitations$/, '');
+}
+
+/** Adds optional questions, given as their type by label. Their keys start at 13. */
+export async function addSurveyQuestions(lead: Visitor, survey: string, types: Fields): Promise<void> {
+  for (const [list, type] of Object.entries(types))
+    (await lead.post(`${survey}/questionnaire`, { act: 'paste', list, type, once: randomUUID() })).withStatus(
+      200,
+    );
 }
 
 /** Presses « Télécharger les liens » on this page. Answers each link's path, by organisation. */
@@ -52,10 +61,10 @@ export async function answerSurvey(
   return company.raw(link, { method: 'POST', body });
 }
 
-/** Sends « Ajouter mon entreprise », without asking for a receipt. */
+/** Sends « Ajouter mon entreprise ». */
 export async function askToBeListed(visitor: Visitor, changes: Fields, prefix = ''): Promise<SeenPage> {
   const { action, fields } = (await visitor.get(`${prefix}/territoire/ajouter-mon-entreprise`)).form(
     submissionWords.send.fr,
   );
-  return visitor.post(action, { ...fields, receipt: '', kind: 'sme', ...respondent, ...changes });
+  return visitor.post(action, { ...fields, kind: 'sme', ...respondent, ...changes });
 }

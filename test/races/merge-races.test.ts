@@ -41,7 +41,7 @@ async function pressTogether(pairs: readonly (readonly [string, string])[]): Pro
     return mergeActors(
       ctx,
       lead,
-      { survivor, absorbed, read: reads[index] ?? '', once: randomUUID() },
+      { survivor, absorbed, isSameCompany: true, read: reads[index] ?? '', once: randomUUID() },
       async () => {},
     );
   });

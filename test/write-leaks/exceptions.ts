@@ -65,7 +65,6 @@ export const openRoutes: Readonly<Record<string, string>> = {
   '/acteurs/:slug/correction/:token': 'the secret link is the right',
   '/acteurs/:slug/correction/:token/logo': 'the secret link is the right',
   '/acteurs/:slug/correction/:token/faits': 'the secret link is the right',
-  '/acteurs/:slug/mise-en-relation': 'anybody may ask for an introduction',
   '/territoire/mise-en-relation': 'anybody may ask for an introduction',
   '/territoire/mise-en-relation/:token': 'the secret link is the right',
   '/territoire/rejoindre': 'anybody may ask to join the community',

@@ -19,7 +19,7 @@ async function addIntroduction(year: Year, { when, request, companies, state }: 
   const actorIds = companies.map(companyId);
   const once = `example/year/introduction/${when}`;
   if (state === 'team') {
-    await saved(requestFromTeam(ctx, request, { actorIds, isSingleForm: false }, once));
+    await saved(requestFromTeam(ctx, request, actorIds, once));
     return;
   }
   const isAgreed = state !== 'company';

@@ -1,7 +1,7 @@
-import { present } from '#kit/base/result.ts';
+import { ok, present } from '#kit/base/result.ts';
 import { formOf } from '#kit/http/form.ts';
 import { readContacts } from '#register/contacts/queries.ts';
-import { saveCampaign } from '#register/survey/campaign.actions.ts';
+import { editQuestions, saveCampaign } from '#register/survey/campaign.actions.ts';
 import { decideAnswers, versionOf } from '#register/survey/decisions.actions.ts';
 import { type IssuedLink, invite } from '#register/survey/links.actions.ts';
 import { findLink, readAnswers, readCampaigns } from '#register/survey/queries.ts';
@@ -12,6 +12,7 @@ import { actingOn, companyId, contactOf, dayOf, saved, type Year } from './year.
 /** In days from the day of loading. */
 const days = { opened: -24, accepted: -10, closes: 60 } as const;
 const once = 'example/year/survey';
+const questionKey = '1';
 
 /** A survey about last year that is still open. If the team already has one for that year, it is left alone. */
 export async function addSurvey(year: Year): Promise<number> {
@@ -22,11 +23,14 @@ export async function addSurvey(year: Year): Promise<number> {
     title: title.replace('{year}', String(year.lastYear)),
     message,
     closesOn: dayOf(year, days.closes),
-    'question-1-label': question,
-    'question-1-type': 'boolean',
   });
   const sent = { form: formOf(fields), files: [], once };
   const id = await saved(saveCampaign(actingOn(year, days.opened).ctx, null, sent));
+  const label = { fr: question, en: question };
+  const item = { kind: 'question', key: questionKey, label, type: 'boolean', required: false } as const;
+  const questionnaire = { items: [item], rules: [], lastKey: Number(questionKey) };
+  const edit = { ...sent, once: `${once}/question` };
+  await saved(editQuestions(actingOn(year, days.opened).ctx, id, edit, () => ok(questionnaire)));
   const links = await issueLinks(year, id);
   for (const answer of answers) await sendAnswer(year, links, answer);
   await acceptAnswers(year, id);
@@ -59,7 +63,7 @@ async function sendAnswer(year: Year, links: readonly IssuedLink[], answer: Surv
   const answers = {
     headcount: String(answer.headcount),
     turnover: String(answer.turnoverEuros * 100),
-    question_1: answer.exports ? 'yes' : 'no',
+    [`question_${questionKey}`]: answer.exports ? 'yes' : 'no',
   };
   await saved(saveAnswer(ctx, { ...link, token }, { name, email, answers, confidential: {}, logo: null }));
 }

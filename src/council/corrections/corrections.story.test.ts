@@ -146,7 +146,9 @@ onPeople('a published extract stays, and a corrected one is issued beside it', a
   await publishActs(clerk, `${act}/publicite/publication`, 'A. Fictif', 'président');
   const original = await bytes(citizen, `${act}/extrait.pdf`);
 
-  await accepted(clerk, `${act}/numero`, { number: 'DEL_12', matterCode: '7.5', matterRank: '0' });
+  const numbering = { number: 'DEL_12', matterCode: '7.5', matterRank: '0' };
+  (await clerk.post(`${act}/numero`, numbering)).withStatus(422);
+  await saves('points/2/texte', { number: 'DEL_12', sameMeaning: 'yes' });
   await vote(50, {});
   const numbers = await Promise.all(
     [2, 3].map(async (rank) => (await findDeliberation(world.ctx, slug(rank)))?.number?.text),
@@ -173,29 +175,6 @@ onPeople('a published extract stays, and a corrected one is issued beside it', a
   await recounted(world, base);
   assert.equal((await citizen.get('/journal/verification?format=json')).status, 200);
 });
-
-onPeople(
-  'a program that publishes first may then give a number that was taken automatically',
-  async (world) => {
-    const { clerk, slug, vote } = await heldSitting(world);
-    await vote(50, {});
-    const [second, third] = [2, 3].map((rank) => `/conseil/deliberations/${slug(rank)}`);
-    for (const act of [second, third])
-      await publishActs(clerk, `${act}/publicite/publication`, 'A. Fictif', 'président');
-    const original = await bytes(clerk, `${third}/extrait.pdf`);
-    const fields = { number: '2026-003', matterCode: '7.5', matterRank: '0' };
-    assert.equal((await clerk.post(`${second}/numero`, { ...fields, keepPublished: 'yes' })).status, 422);
-    await accepted(clerk, `${second}/numero`, fields);
-    const numbers = await Promise.all(
-      [2, 3].map(async (rank) => (await findDeliberation(world.ctx, slug(rank)))?.number?.text),
-    );
-    assert.deepEqual(numbers, ['2026-003', '2026-004']);
-    assert.deepEqual(await bytes(clerk, `${third}/extrait.pdf`), original);
-    assert.equal((await clerk.raw(`${third}/extrait.pdf?rectificatif=2`)).status, 200);
-    await accepted(clerk, `${third}/numero`, { ...fields, number: '2026-002' });
-    assert.equal((await clerk.get('/journal/verification?format=json')).status, 200);
-  },
-);
 
 story('a correction names no voter of a secret ballot or a closed session', async (world) => {
   const play = playedSitting(world);

@@ -1,6 +1,6 @@
 import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
-import { ok, present, type Result, refuse } from '#kit/base/result.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -15,16 +15,9 @@ import type { DeliberationTables } from '../model/deliberation.tables.ts';
 import { lockSitting } from '../sittings/transaction.actions.ts';
 import type { CompletionFault } from './complete.rules.ts';
 import { type Completion, completedCounts, completionFaults } from './complete.rules.ts';
-import { numberLine, storeCorrection } from './correction.actions.ts';
 import { actsNumber } from './identifiers.rules.ts';
-import { giveNextNumber, removeNumber, storeTypedNumber, type TypedNumber } from './numbering.actions.ts';
-import {
-  isPublished,
-  lockRegister,
-  publishedAutomaticHolder,
-  type StoredNumber,
-  storedNumber,
-} from './numbering.queries.ts';
+import { storeTypedNumber, type TypedNumber } from './numbering.actions.ts';
+import { isPublished, lockRegister, storedNumber } from './numbering.queries.ts';
 import { readDeliberation } from './queries.ts';
 
 export interface CompletionGiven extends Completion {
@@ -125,18 +118,8 @@ export interface Numbering {
   readonly matterRank: number;
   /** Where the number was read; wanted when the vote was not proclaimed here. */
   readonly source: NamedSource | null;
-  /** Sent by Totem's own form: a number that was published stays with its deliberation, even an automatic one. */
-  readonly keepPublished: boolean;
   readonly once: string;
 }
-
-interface Numbered {
-  readonly events: JournalEvent[];
-  /** The slugs of the sittings that got a correction. */
-  readonly corrected: readonly string[];
-}
-
-const unchanged: Numbered = { events: [], corrected: [] };
 
 export type NumberingRefusal = Fault<
   | 'NUMBER_EMPTY'
@@ -157,7 +140,7 @@ export async function numberDeliberation(
   ctx: Ctx,
   viewer: Viewer,
   given: Numbering,
-): Promise<Result<Numbered, NumberingRefusal>> {
+): Promise<Result<JournalEvent[], NumberingRefusal>> {
   const deliberation = await readDeliberation(ctx, given.slug);
   if (
     !deliberation ||
@@ -169,17 +152,17 @@ export async function numberDeliberation(
   const refusals = refusalsOf(deliberation, given, number);
   if (refusals.length > 0) return { ok: false, refusals };
   const sameMatter = deliberation.matter?.code === given.matterCode;
-  if (number === null && sameMatter) return ok(unchanged);
+  if (number === null && sameMatter) return ok([]);
   const at = ctx.now();
-  return runAction<Numbered, NumberingRefusal>(ctx, {
+  return runAction<JournalEvent[], NumberingRefusal>(ctx, {
     allowed: those(deliberationPermissions, 'deliberation.number'),
     once: given.once,
-    events: ({ events }) => events,
+    events: (events) => events,
     work: async (tx) => {
       const { id } = deliberation;
       const numbered = number?.ok
         ? await setNumber(tx, viewer, deliberation, { ...given, actsNumber: number.value }, at)
-        : ok(unchanged);
+        : ok([]);
       if (!numbered.ok || sameMatter) return numbered;
       const code = given.matterCode;
       await tx
@@ -189,62 +172,28 @@ export async function numberDeliberation(
         .execute();
       const subject = `council/deliberation/${id}`;
       const classified = { event: 'deliberation.classified', subject, data: { code } };
-      return ok({ ...numbered.value, events: [...numbered.value.events, classified] });
+      return ok([...numbered.value, classified]);
     },
     constraints,
   });
 }
 
-/**
- * A program may publish deliberations and number them afterwards, as it could before numbers were automatic. Its number then
- * replaces the automatic one by a correction, and a published deliberation that had got this number automatically gets the next
- * one. A typed number that was published is corrected with a reason, on its own form.
- */
+/** A number that was published is corrected with a reason, on its own form. */
 async function setNumber(
   tx: Tx,
   viewer: Viewer,
   act: Deliberation,
-  typed: TypedNumber & Pick<Numbering, 'keepPublished'>,
+  typed: TypedNumber,
   at: Date,
-): Promise<Result<Numbered, NumberingRefusal>> {
-  const findHolder = async (): Promise<Deliberation | null> => {
-    const slug = typed.keepPublished ? null : await publishedAutomaticHolder(tx, act, typed.actsNumber);
-    return slug === null ? null : readDeliberation({ db: tx }, slug);
-  };
-  const expected = await findHolder();
-  const sittingIds = new Map<string, string>();
-  for (const slug of [act, expected].flatMap((one) => one?.sitting?.slug ?? []).sort())
-    sittingIds.set(slug, (await lockSitting(tx, viewer, slug, at)).id);
+): Promise<Result<JournalEvent[], NumberingRefusal>> {
+  if (act.sitting) await lockSitting(tx, viewer, act.sitting.slug, at);
   await lockRegister(tx, act.assembly.id);
   // Withdrawn while this action waited for the lock.
   if (act.standing === 'historical' && !(await readDeliberation({ db: tx }, act.slug)))
     throw new Stop('NOT_FOUND');
-  const holder = expected && (await findHolder())?.id === expected.id ? expected : null;
-  const published: (readonly [Deliberation, StoredNumber])[] = [];
-  for (const one of holder ? [act, holder] : [act]) {
-    const former = await storedNumber(tx, one.id);
-    if (!former || !one.sitting || !(await isPublished(tx, one.id))) continue;
-    if (former.origin === 'typed') return refuse({ field: 'number', code: 'NUMBER_PUBLISHED' });
-    published.push([one, former]);
-  }
-  const correct = async ([{ id, sitting }, former]: (typeof published)[number]): Promise<JournalEvent[]> => {
-    const { slug, rank } = present(sitting, 'only deliberations of a sitting are corrected');
-    return storeCorrection(tx, {
-      sittingId: present(sittingIds.get(slug), 'its sitting was locked above'),
-      kind: 'text',
-      reason: 'Numéro attribué par le secrétariat après la publication.',
-      ranks: [rank],
-      lines: [numberLine(rank, former.number, (await storedNumber(tx, id))?.number ?? '')],
-      formerNumber: former.acts_number,
-      at,
-    });
-  };
-  if (holder) await removeNumber(tx, holder.id);
-  const leaving = published.map(([, former]) => former.acts_number);
-  const events = await storeTypedNumber(tx, act, typed, at, leaving);
-  if (holder) events.push(...(await giveNextNumber(tx, holder.id, at, leaving)));
-  for (const one of published) events.push(...(await correct(one)));
-  return ok({ events, corrected: [...new Set(published.flatMap(([one]) => one.sitting?.slug ?? []))] });
+  if (act.sitting && (await storedNumber(tx, act.id)) && (await isPublished(tx, act.id)))
+    return refuse({ field: 'number', code: 'NUMBER_PUBLISHED' });
+  return ok(await storeTypedNumber(tx, act, typed, at));
 }
 
 const constraints: Readonly<Record<string, NumberingRefusal>> = {

@@ -44,49 +44,41 @@ function numberFields({
       !isFinal,
     ),
     matterRank: ask.version(),
-    keepPublished: ask.hidden().map((text) => text !== ''),
   });
 }
 
-/** Stores the corrected extracts of a sitting, which the publication feature draws. */
-export type IssueExtracts = (visit: Visit, sittingSlug: string) => Promise<void>;
-
 /** /conseil/deliberations/:slug/numero: the form of the secretariat of that assembly, « introuvable » for others. */
-export const numberForm = (issue: IssueExtracts): ActScreens =>
-  fieldScreens({
-    load: async (visit) => {
-      const act = await ownDeliberation(visit);
-      return { ...act, isFinal: act.number !== null && (await isPublished(visit.ctx.db, act.id)) };
-    },
-    fields: (_, act) => numberFields(act),
-    page: ({ lang }, { slug, title, number, matter, matterRank, isFinal }) => {
-      const w = inLang(words, lang);
-      return {
-        title: w.numberTitle,
-        lead: w.numberLead,
-        button: w.save,
-        crumbs: [
-          { path: '/conseil/deliberations', label: w.deliberations },
-          { path: `/conseil/deliberations/${slug}`, label: title[lang] },
-        ],
-        before: (
-          <>
-            {isFinal && number !== null && <p>{w.numbered(number.text)}</p>}
-            {matter !== null && <p>{w.matterNow(matter.code, matter.name[lang])}</p>}
-          </>
-        ),
-        hidden: { matterRank: String(matterRank), keepPublished: 'yes' },
-        values: { matterCode: matter?.code ?? '' },
-        saved: isFinal || number === null ? undefined : { number: number.text },
-      };
-    },
-    act: async (visit, { slug }, { values, once }) => {
-      const done = await numberDeliberation(visit.ctx, visit.viewer, { ...values, slug, once });
-      for (const sitting of done.ok ? done.value.corrected : []) await issue(visit, sitting);
-      return done;
-    },
-    refusals,
-  });
+export const numberForm: ActScreens = fieldScreens({
+  load: async (visit) => {
+    const act = await ownDeliberation(visit);
+    return { ...act, isFinal: act.number !== null && (await isPublished(visit.ctx.db, act.id)) };
+  },
+  fields: (_, act) => numberFields(act),
+  page: ({ lang }, { slug, title, number, matter, matterRank, isFinal }) => {
+    const w = inLang(words, lang);
+    return {
+      title: w.numberTitle,
+      lead: w.numberLead,
+      button: w.save,
+      crumbs: [
+        { path: '/conseil/deliberations', label: w.deliberations },
+        { path: `/conseil/deliberations/${slug}`, label: title[lang] },
+      ],
+      before: (
+        <>
+          {isFinal && number !== null && <p>{w.numbered(number.text)}</p>}
+          {matter !== null && <p>{w.matterNow(matter.code, matter.name[lang])}</p>}
+        </>
+      ),
+      hidden: { matterRank: String(matterRank) },
+      values: { matterCode: matter?.code ?? '' },
+      saved: isFinal || number === null ? undefined : { number: number.text },
+    };
+  },
+  act: ({ ctx, viewer }, { slug }, { values, once }) =>
+    numberDeliberation(ctx, viewer, { ...values, slug, once }),
+  refusals,
+});
 
 async function ownDeliberation(visit: Visit): Promise<Deliberation> {
   const one = await readDeliberation(visit.ctx, visit.params['slug'] ?? '');

@@ -20,14 +20,9 @@ function numbered(id: string, number: string): JournalEvent {
 
 /**
  * Gives the next number to a deliberation of a public assembly that has none. Taken under a lock and inside the caller's
- * transaction, so a rollback leaves no gap. `leaving` are published numbers whose correction is not stored yet.
+ * transaction, so a rollback leaves no gap.
  */
-export async function giveNextNumber(
-  tx: Tx,
-  id: string,
-  at: Date,
-  leaving: readonly string[] = [],
-): Promise<JournalEvent[]> {
+export async function giveNextNumber(tx: Tx, id: string, at: Date): Promise<JournalEvent[]> {
   const db = tx.withTables<RecordTables>();
   const act = await db
     .selectFrom('council.deliberation as d')
@@ -59,7 +54,6 @@ export async function giveNextNumber(
   const others = [
     ...taken.map((one) => one.acts_number),
     ...former.flatMap((one) => one.former_number ?? []),
-    ...leaving,
     ...(series === 'real' ? await lostActsNumbers(tx, assembly_id) : []),
   ];
   const number = nextNumber(await numberPattern(tx, assembly_id), act.decided_on, others);
@@ -82,14 +76,6 @@ export async function giveNextNumber(
   return [numbered(id, number)];
 }
 
-export async function removeNumber(tx: Tx, id: string): Promise<void> {
-  await tx
-    .withTables<RecordTables>()
-    .deleteFrom('council.register_number')
-    .where('deliberation_id', '=', id)
-    .execute();
-}
-
 export interface TypedNumber {
   readonly number: string;
   readonly actsNumber: string;
@@ -105,7 +91,6 @@ export async function storeTypedNumber(
   { id, assembly, standing }: Deliberation,
   typed: TypedNumber,
   at: Date,
-  leaving: readonly string[] = [],
 ): Promise<JournalEvent[]> {
   const db = tx.withTables<RecordTables>();
   await lockRegister(tx, assembly.id);
@@ -136,8 +121,7 @@ export async function storeTypedNumber(
   const own = numbered(id, typed.number);
   if (!displaced) return [own];
   const { deliberation_id } = displaced;
-  if (!left || (await isPublished(tx, id)))
-    return [own, ...(await giveNextNumber(tx, deliberation_id, at, leaving))];
+  if (!left || (await isPublished(tx, id))) return [own, ...(await giveNextNumber(tx, deliberation_id, at))];
   await db
     .insertInto('council.register_number')
     .values({ ...left, deliberation_id, source: null, origin: 'automatic', at })

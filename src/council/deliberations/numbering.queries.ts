@@ -1,6 +1,5 @@
 import { sql } from 'kysely';
 import type { ReadDb, Tx } from '#kit/db/database.ts';
-import type { Deliberation } from '../model/deliberation.rules.ts';
 import type { RecordTables } from '../model/deliberation.tables.ts';
 import { defaultPattern } from './numbering.rules.ts';
 
@@ -44,26 +43,4 @@ export function storedNumber(db: ReadDb, deliberationId: string): Promise<Stored
     .select(['number', 'acts_number', 'origin'])
     .where('deliberation_id', '=', deliberationId)
     .executeTakeFirst();
-}
-
-/** The slug of another deliberation of the same series that was published with this number, given automatically. */
-export async function publishedAutomaticHolder(
-  db: ReadDb,
-  { id, assembly, standing }: Deliberation,
-  actsNumber: string,
-): Promise<string | null> {
-  const row = await db
-    .withTables<RecordTables>()
-    .selectFrom('council.register_number as n')
-    .innerJoin('council.act_publication as p', 'p.deliberation_id', 'n.deliberation_id')
-    .innerJoin('council.deliberation as d', 'd.id', 'n.deliberation_id')
-    .select('d.slug')
-    .where('n.assembly_id', '=', assembly.id)
-    .where('n.series', '=', standing === 'rehearsal' ? 'rehearsal' : 'real')
-    .where('n.acts_number', '=', actsNumber)
-    .where('n.origin', '=', 'automatic')
-    .where('d.sitting_id', 'is not', null)
-    .where('d.id', '<>', id)
-    .executeTakeFirst();
-  return row?.slug ?? null;
 }

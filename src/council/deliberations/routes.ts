@@ -1,14 +1,14 @@
 import type { Route } from '#kit/http/route.ts';
 import { form, those } from '#kit/http/route-line.ts';
 import { deliberationPermissions } from '../core/permissions.ts';
-import { completionForm, type IssueExtracts, numberForm, siretForm } from './forms.page.tsx';
+import { completionForm, numberForm, siretForm } from './forms.page.tsx';
 import { numberingForm } from './numbering.page.tsx';
 
-export const deliberationRoutes = (issue: IssueExtracts): readonly Route[] => [
+export const deliberationRoutes: readonly Route[] = [
   ...form(
     '/conseil/deliberations/:slug/numero',
     those(deliberationPermissions, 'deliberation.number'),
-    numberForm(issue),
+    numberForm,
   ),
   ...form(
     '/conseil/deliberations/:slug/complement',

@@ -69,7 +69,7 @@ onPeople(
     await accepted(clerk, `${base}/ouverture`);
     await electVicePresidents(night);
 
-    await accepted(clerk, `${base}/candidatures`, { rank: '2', seats: '5-7' });
+    await accepted(clerk, `${base}/candidatures`, { rank: '2', seats: '5,6,7' });
     await clerk.send((await desk(night)).form(filled(deskWords.appoint, 2)), {});
 
     // The item turns out to be an information once its vote is called.
@@ -81,7 +81,7 @@ onPeople(
     );
     await clerk.send((await desk(night)).form(filled(deskWords.endWithoutVote, 3)), {});
 
-    await accepted(clerk, `${base}/candidatures`, { rank: '4', seats: '8-10' });
+    await accepted(clerk, `${base}/candidatures`, { rank: '4', seats: '8,9,10' });
     await round(night, { 8: 6, 9: 3, 10: 1 });
     // Secrecy is waived for the second post. The two groups then tie in a roll call.
     await accepted(clerk, `${base}/points/4/secret`, { against: '0', abstain: '0', noText: 'checked' });

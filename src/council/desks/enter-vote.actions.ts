@@ -56,7 +56,7 @@ interface PaperVote extends PaperCount {
 export type EnteredVote = (SpokenVote | PaperVote) & {
   readonly slug: string;
   readonly rank: number;
-  /** The `ballotKey` that the form of an election showed. Released programs do not send it. */
+  /** The `ballotKey` that the form of an election showed. Null for another vote. */
   readonly ballot: string | null;
   readonly once: string;
 };

@@ -30,25 +30,9 @@ export function countIn(text: string): number | null {
   return /^\d{1,3}$/.test(trimmed) ? Number(trimmed) : null;
 }
 
-/** Numbers and ranges in one list: a council has 1,000 seats at most, and each range is expanded. */
-const seatPartsMax = 1000;
-
-/** The ticked `seats`, or « 3, 12-18, 40 », as numbers of seats, each once; what cannot be read is 0, which no seat has. */
+/** The ticked `seats`, or a list such as « 3, 12, 40 », each once. What cannot be read is 0, which no seat has. */
 export function seatNumbersIn(form: Form): number[] {
-  const parts = new Set(
-    form
-      .all('seats')
-      .join(',')
-      .split(/[\s,;]+/),
-  );
-  parts.delete('');
-  if (parts.size > seatPartsMax) return [0];
-  const numbers = [...parts].flatMap((part) => {
-    const range = /^(\d{1,4})[-–](\d{1,4})$/.exec(part);
-    if (!range) return [numberIn(part)];
-    const [first, last] = [Number(range[1]), Number(range[2])];
-    if (last < first || last - first > 999) return [0];
-    return Array.from({ length: last - first + 1 }, (_, index) => first + index);
-  });
+  const parts = form.all('seats').flatMap((text) => text.split(/[\s,;]+/));
+  const numbers = parts.filter((part) => part !== '').map((part) => numberIn(part));
   return [...new Set(numbers)];
 }

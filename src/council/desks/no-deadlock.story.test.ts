@@ -18,7 +18,7 @@ const moves: readonly (readonly ['clerk' | 'president', string, Record<string, s
   ['president', 'points/1001/scrutin', { mode: 'public' }],
   ['president', 'huis-clos', { by: 'president', for: '6', against: '0', abstain: '0' }],
   ['president', 'suspension', {}],
-  ['clerk', 'demandes', { rank: '1', seats: '2-4', wanted: 'secret' }],
+  ['clerk', 'demandes', { rank: '1', seats: '2,3,4', wanted: 'secret' }],
   [
     'clerk',
     'points/1/vote',

@@ -59,8 +59,7 @@ export function memberTicks(lang: Lang, label: string, seats: readonly SeatNow[]
   );
   return [
     { kind: 'note', name: 'search', label, content: search },
-    // Released pages and programs send a range, such as 2-4.
-    { kind: 'ticks', name: 'seats', label, choices: seatChoices(seats, lang), keepsOthers: true },
+    { kind: 'ticks', name: 'seats', label, choices: seatChoices(seats, lang) },
   ];
 }
 

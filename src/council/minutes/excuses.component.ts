@@ -22,14 +22,13 @@ function awaySeats({ sitting, presences }: FullRecord): SeatNow[] {
 interface ExcuseFields {
   readonly questions: readonly Question[];
   readonly saved: Readonly<Record<string, string>>;
-  readonly hidden: Readonly<Record<string, string>>;
 }
 
 export function excuseFields(record: FullRecord, lang: Lang): ExcuseFields {
   const w = inLang(recordWords, lang);
   const member = memberBy(record);
   const away = awaySeats(record);
-  const none = { questions: [], saved: {}, hidden: {} };
+  const none = { questions: [], saved: {} };
   if (away.length === 0) return none;
   if (record.areExcusesFinal) {
     const excused = away.filter(({ id }) => record.excused.has(id)).map(({ id }) => member(id));
@@ -49,17 +48,14 @@ export function excuseFields(record: FullRecord, lang: Lang): ExcuseFields {
     saved: Object.fromEntries(
       away.map(({ id, number }) => [`excused-${number}`, record.excused.has(id) ? 'yes' : '']),
     ),
-    // Unticked boxes send nothing: this tells that the form had them.
-    hidden: { excuses: 'listed' },
   };
 }
 
 /** The answers that differ from the record, by id of seat. */
 export function changedExcuses(record: FullRecord, form: Form): Map<string, boolean> {
-  const isListed = form.text('excuses') === 'listed';
   return new Map(
     awaySeats(record)
-      .filter(({ number }) => isListed || `excused-${number}` in form.values)
+      .filter(({ number }) => !record.areExcusesFinal || `excused-${number}` in form.values)
       .map(({ id, number }) => [id, form.text(`excused-${number}`) !== ''] as const)
       .filter(([id, excused]) => excused !== record.excused.has(id)),
   );

@@ -12,7 +12,6 @@ import { recordRefusals, recordWords } from './messages.ts';
 import { findMinutes } from './queries.ts';
 import { keptSittingOf } from './request.page.ts';
 
-/** A program may also send every seat number in `seats`, separated by commas. */
 const otherFields = ['seats2', 'seats3', 'seats4', 'seats5'];
 
 /** What is not a number names the seat 0, which nobody holds: it is refused, not dropped. */
@@ -66,8 +65,6 @@ export const secretariesForm: ActScreens = actScreens({
       slug: record.sitting.slug,
       seats: ['seats', ...otherFields]
         .map((name) => form.text(name))
-        .join(',')
-        .split(/[\s,;]+/)
         .filter((text) => text !== '')
         .map(seatNumber),
       chair: form.text('chair') === '' ? null : seatNumber(form.text('chair')),

@@ -64,7 +64,7 @@ async function hold({ world, clerk, base }: Night): Promise<void> {
   await post('candidatures', { rank: '3', seats: '2' });
   const round = (await clerk.get(`${base}/secretariat`)).form(rollCallWords.proclaim);
   await clerk.send(round, { envelopes: '10', blank: '2', [round.named(memberName(2))]: '8' });
-  await post('candidatures', { rank: '4', seats: '5-7' });
+  await post('candidatures', { rank: '4', seats: '5,6,7' });
   await post('points/4/effet');
   const desk = await clerk.get(`${base}/secretariat`);
   assert.match(desk.root.querySelector('p.notice[role=status]')?.text ?? '', /sans scrutin/);

@@ -59,7 +59,6 @@ export const writeUpForm: DeclaredForm<MinutesDraft> = declareForm({
     const excuses = excuseFields(draft.record, lang);
     return {
       path: addressOf(sitting, '/proces-verbal'),
-      hidden: excuses.hidden,
       saved: { ...Object.fromEntries(texts), ...excuses.saved },
       questions: [...excuses.questions, ...itemQuestions(draft, lang)],
       button: { label: recordWords.saveAll[lang], kind: 'secondary' },

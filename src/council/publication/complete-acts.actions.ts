@@ -127,7 +127,7 @@ function matterChange(viewer: Viewer, { act }: Act, form: Form): Change | null {
   if (matterCode === '' || matterCode === act.matter?.code) return null;
   const { slug, matterRank } = act;
   return async (ctx, once) => {
-    const given = { slug, number: '', matterCode, matterRank, source: null, keepPublished: true, once };
+    const given = { slug, number: '', matterCode, matterRank, source: null, once };
     const done = await numberDeliberation(ctx, viewer, given);
     return done.ok ? done : refuse(...done.refusals.map(({ code }) => ({ field, code })));
   };

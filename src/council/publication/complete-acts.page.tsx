@@ -32,7 +32,7 @@ export const completeActsForm = declareForm({
     const excuses = excuseFields(acts.held.record, visit.lang);
     return {
       path: extractsPath(acts.sitting.slug),
-      hidden: { act: 'complete', ...excuses.hidden },
+      hidden: { act: 'complete' },
       intro: w.completeLead,
       values: { ...Object.fromEntries(matters), department: acts.department },
       saved: { ...savedValues(acts), ...excuses.saved },

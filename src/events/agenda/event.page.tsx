@@ -155,7 +155,7 @@ async function eventPage(visit: Visit, thing: Registering): Promise<Response> {
   });
 }
 
-/** GET /agenda/:id. Programs read it by its id without following redirects, so an earlier address only names the present one as canonical. */
+/** GET /agenda/:id. Its id, or an earlier address, shows the same page and names the present one as canonical. */
 export const showEvent: Screen = async (visit) => {
   const thing = await registering(visit);
   if (visit.request.method === 'POST') return eventPage(visit, thing);

@@ -57,7 +57,6 @@ function isForSomebodyElse({ url }: Visit, { own, email }: Registering): boolean
   return own !== null || url.searchParams.has('inscrit') || (!email && url.searchParams.has('envoi'));
 }
 
-/** A program that opens the page by the event's id looks for a form with that address. */
 function askedPath({ params }: Visit): string {
   return `/agenda/${params['id']}`;
 }

@@ -104,15 +104,3 @@ function readSchedule(before: EventValues | null, sent: Changes<EventFormValues>
   );
   return { values: {}, faults: placed };
 }
-
-/** An empty tick box sends nothing. So does a program written before these two existed, which must not clear them. */
-export function withoutUntickedOptions({
-  values,
-  ...others
-}: Changes<EventFormValues>): Changes<EventFormValues> {
-  const { membersOnly, sendsReminder, ...released } = values;
-  return {
-    values: { ...released, ...(membersOnly && { membersOnly }), ...(sendsReminder && { sendsReminder }) },
-    ...others,
-  };
-}

@@ -24,13 +24,7 @@ import { countGuests, tellGuestsField, withGuests } from '../invitations/guests.
 import { pictureSize } from '../pictures/actions.ts';
 import { ifMoved, toRegistrants } from '../registrations/mailed.component.ts';
 import { type NewEventOptions, saveEvent, takeStep } from './actions.ts';
-import {
-  type EventFormValues,
-  eventChanges,
-  eventFormFields,
-  formValuesOf,
-  withoutUntickedOptions,
-} from './form.rules.ts';
+import { type EventFormValues, eventChanges, eventFormFields, formValuesOf } from './form.rules.ts';
 import { editRefusals, editWords } from './messages.ts';
 import { concernsGuests, mayTake, type Step } from './rules.ts';
 
@@ -69,7 +63,6 @@ function eventField(
 
 interface TypedEvent {
   readonly event: Changes<EventFormValues>;
-  readonly optionsAsked: string;
   readonly tellGuests?: boolean;
 }
 
@@ -80,7 +73,7 @@ async function saveTyped(
   { values, once }: Submitted<TypedEvent>,
   options?: NewEventOptions,
 ): ReturnType<typeof saveEvent> {
-  const changes = values.optionsAsked ? values.event : withoutUntickedOptions(values.event);
+  const changes = values.event;
   const editor = { ctx, site, tellsGuests: values.tellGuests };
   const done = await saveEvent(editor, before?.id ?? null, eventChanges(before, changes), once, options);
   if (done.ok) return done;
@@ -114,14 +107,13 @@ export const newEventForm: ActScreens = fieldScreens({
   fields: (visit, { model, sendsReminder }) => ({
     event: eventField(visit, model).folding(editWords.moreOptions, model ? [] : rareFields(sendsReminder)),
     photo: newPhotoField(),
-    optionsAsked: ask.hidden(),
     publish: ask.hidden(),
   }),
   page: ({ lang }, { model, building, sendsReminder }) => ({
     title: editWords.add[lang],
     path: `${eventsPath}/nouveau${model ? `?depuis=${model.id}` : ''}`,
     crumbs: [{ path: eventsPath, label: eventWords.events[lang] }],
-    hidden: { optionsAsked: 'yes', ...(model && { model: model.id }) },
+    ...(model && { hidden: { model: model.id } }),
     values: {
       event: model
         ? {
@@ -156,7 +148,6 @@ export const editEventForm: ActScreens = fieldScreens({
   fields: (visit, { event, guests }) => ({
     event: eventField(visit, event),
     tellGuests: tellGuestsField(guests, visit.lang, 'replaced'),
-    optionsAsked: ask.hidden(),
   }),
   page: (visit, { event }) => {
     const { lang, site } = visit;
@@ -167,7 +158,6 @@ export const editEventForm: ActScreens = fieldScreens({
       lead: event.state === 'draft' ? w.savedAsDraft : told,
       before: event.state !== 'draft' && MissingMail({ visit }),
       crumbs: [{ path: registrationsPath(event), label: event.title }],
-      hidden: { optionsAsked: 'yes' },
       saved: { event: formValuesOf(event) },
       values: { tellGuests: true },
       button: e.save,

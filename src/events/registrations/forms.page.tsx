@@ -41,8 +41,6 @@ export const registrationForm: ActScreens = fieldScreens({
       state: site.mail === 'none' ? {} : { hint: registrationWords.stateHint[lang] },
     }),
     answered: answersField(answering),
-    // A program that does not know of the questions leaves the answers as they are.
-    questionsAsked: ask.hidden(),
   }),
   page: (visit, { event, row, answering }) => {
     const { lang } = visit;
@@ -52,7 +50,6 @@ export const registrationForm: ActScreens = fieldScreens({
       before: <MissingMail visit={visit} />,
       crumbs: [{ path: registrationsPath(event), label: event.title }],
       values: { person: { state: 'registered' as const } },
-      hidden: { questionsAsked: 'yes' },
       saved: row && { person: enteredValues(row), answered: answering.stored },
       button: eventWords.save[lang],
     };
@@ -60,10 +57,9 @@ export const registrationForm: ActScreens = fieldScreens({
   mails: (visit, loaded) => toRegistrant(visit, loaded),
   act: (visit, { event, row }, { values, once }) => {
     const id = row?.id ?? newId(visit.ctx.now());
-    const answered = row && !values.questionsAsked ? null : values.answered;
     return saveRegistration(
       visit,
-      { eventId: event.id, id, lang: row?.lang ?? visit.lang, answered },
+      { eventId: event.id, id, lang: row?.lang ?? visit.lang, answered: values.answered },
       values.person,
       once,
     );

@@ -24,9 +24,6 @@ import {
   sourceMissing,
 } from './fields.component.ts';
 
-/** The hidden field that makes the form ask about a percentage above 100. A program's post lacks it, and is not asked. */
-export const percentageCheck = { checksPercentage: 'yes' } as const;
-
 /** One of these indicators, or a new one. */
 export function indicatorField(
   known: readonly Indicator[],
@@ -105,7 +102,6 @@ export function figureFields<Of extends Measured>(
       // For the rules below.
       sent: ask.group({
         value: ask.hidden(),
-        checksPercentage: ask.hidden(),
         describesSource: ask.fixed(true).onlyIf(isRetyped),
       }),
     })
@@ -117,7 +113,7 @@ export function figureFields<Of extends Measured>(
       if (sent.value.endsWith('%') && !isPercentage(measured, unit))
         return { field: 'value', code: 'NUMBER_INVALID' };
       const code = value === null ? null : percentageFault(measured, value, unit);
-      const isConfirmed = code === 'PERCENTAGE_UNCONFIRMED' && (aboveHundred || sent.checksPercentage === '');
+      const isConfirmed = code === 'PERCENTAGE_UNCONFIRMED' && aboveHundred;
       return code && !isConfirmed && { field: 'value', code };
     })
     .check(({ asOf, dateUnknown }) => asOf === null && !dateUnknown && { field: 'asOf', code: 'REQUIRED' })
@@ -134,7 +130,7 @@ export function figureFields<Of extends Measured>(
         ...figure,
         dateUnknown: figure.asOf === null,
         aboveHundred: false,
-        sent: { value: '', checksPercentage: '', describesSource: null },
+        sent: { value: '', describesSource: null },
       }),
     );
   return withEnglishLast(fields);

@@ -22,7 +22,7 @@ import {
 } from './actions.ts';
 import { withEnglishLast } from './english-last.component.ts';
 import { eventFields, indicatorFields, sourceBy, sourceFields } from './fields.component.ts';
-import { figureFields, indicatorField, percentageCheck } from './figure-fields.component.ts';
+import { figureFields, indicatorField } from './figure-fields.component.ts';
 import { loadEdited, loadOwned, type Owned } from './overview.page.tsx';
 
 /**
@@ -53,7 +53,7 @@ export const figureForm: ActScreens = fieldScreens({
       button: w.saveFigure,
       crumbs: back ? [{ path: back, label: formWords.back[lang] }] : crumbs,
       before: imposed && <Definition lang={lang} indicator={imposed} />,
-      hidden: { ...(slug && { indicateur: slug }), ...(back && { retour: back }), ...percentageCheck },
+      hidden: { ...(slug && { indicateur: slug }), ...(back && { retour: back }) },
       values: {
         indicator: {
           name: given('nom'),
@@ -84,7 +84,6 @@ export const figureCorrection: ActScreens = fieldScreens({
       crumbs,
       before: <Definition lang={lang} indicator={indicator} />,
       closed: isInForce(figure) ? null : entryRefusals.NO_LONGER_IN_FORCE[lang],
-      hidden: percentageCheck,
       values: { ...figure, newSource: sourceBy(owner.name) },
     };
   },

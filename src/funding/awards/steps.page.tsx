@@ -81,7 +81,7 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
         )}
       </>
     ),
-    hidden: { seen: reading.application.proposal?.id ?? '', ...reading.exclusions?.hidden },
+    hidden: { seen: reading.application.proposal?.id ?? '' },
     questions: [
       { ...ask.reference, hint: agreementWords.referenceHint[lang] },
       ask.reasons,

@@ -79,7 +79,7 @@ story('proxies, shows of hands and secret ballots are neither offered nor accept
     assert.doesNotMatch((await clerk.get(`${base}/pouvoirs`)).body, /name="(grantor|wanted)"/);
     for (const [to, fields] of [
       ['pouvoirs', { grantor: '4', holder: '2', writtenOn: '2026-11-23' }],
-      ['demandes', { rank: '1', seats: '1-3', wanted: 'secret' }],
+      ['demandes', { rank: '1', seats: '1,2,3', wanted: 'secret' }],
       ['points/1/scrutin', { mode: 'ordinary' }],
       ['points/1/scrutin', { mode: 'secret' }],
       ['points/1/vote', { mode: 'public', proclaim: 'yes' }],

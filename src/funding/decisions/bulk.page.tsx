@@ -266,7 +266,7 @@ function bulkPage(visit: Visit, selection: Selection, preview: Previewed | null)
       </>
     ),
     closed: obstacle && worded(bulkRefusals[obstacle.code], obstacle, lang),
-    hidden: { list: selection.query, lines: encodeLines(lines), ...selection.exclusions?.hidden },
+    hidden: { list: selection.query, lines: encodeLines(lines) },
     values: preview?.values ?? { onSignature: 'yes' },
     questions: questionsOf(selection, lang),
     button: buttonsOf(kind, preview, lang),

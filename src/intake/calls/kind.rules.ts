@@ -38,7 +38,7 @@ export interface CallKindPages extends CallListing {
   /** The answer to "What do the winners get?", and a sentence about it. */
   readonly prize: Said;
   readonly about: Said;
-  /** A released address that lists this kind alone. */
+  /** An address that lists this kind alone. */
   readonly listPath?: string;
   /** The pages at or below these paths belong to the menu's entry. */
   readonly covers: readonly string[];

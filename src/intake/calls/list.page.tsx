@@ -98,7 +98,7 @@ function staffActions(visit: Visit, kinds: readonly CallKindPages[]): PageAction
   );
 }
 
-/** GET /appels?type=: every kind of call, open ones first. With `only`, the released list of that kind. */
+/** GET /appels?type=: every kind of call, open ones first. With `only`, the list of that kind. */
 export function showCalls(allKinds: readonly CallKindPages[], only?: CallKindPages): Screen {
   return async (visit) => {
     const w = inLang(callPageWords, visit.lang);

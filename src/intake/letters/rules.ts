@@ -1,7 +1,7 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import { fieldKey, fillPlaceholders, placeholdersIn } from '#kit/base/merge-fields.ts';
 
-/** Where every kind of call edits its templates. Grants had them first, and the address is released. */
+/** Where every kind of call edits its templates. */
 export const templatesPath = '/financements/modeles';
 
 export const letterKinds = ['award', 'refusal'] as const;

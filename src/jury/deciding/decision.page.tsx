@@ -36,13 +36,13 @@ function formOf({ lang }: Visit, sheet: Sheet): WithValues<FormSpec, SheetAnswer
   const w = inLang(decidingWords, lang);
   const {
     call,
-    deciding: { limit, stillOpen },
+    deciding: { limit },
     preview,
   } = sheet;
   const confirm: Button[] = preview ? [{ label: w.confirm, name: 'lineConfirm', value: preview.hash }] : [];
   return {
     path: decisionPath(call),
-    hidden: { seen: sheet.seen, ...(stillOpen && { lineAsked: 'open' }) },
+    hidden: { seen: sheet.seen },
     // Enter presses a form's first button: this one changes no choice and decides nothing.
     intro: (
       <p>

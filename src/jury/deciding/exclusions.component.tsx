@@ -27,8 +27,6 @@ export const despiteJury = 'despiteJury';
 export interface ExclusionCheck {
   readonly notice: VNode | null;
   readonly questions: readonly Question[];
-  /** Sent even when nothing is excluded, since a score may change before the form is. A post without it is not asked. */
-  readonly hidden: Readonly<Record<string, string>>;
   faults(form: Form): Promise<readonly Objection<keyof typeof exclusionRefusals>[]>;
 }
 
@@ -67,11 +65,7 @@ export async function exclusionCheck(
   const warnings: Warning[] = [];
   for (const call of calls) warnings.push(...(await warningsOf(visit, call, ids)));
   const isAsked = warnings.length > 0;
-  const tick = ask
-    .tick(exclusionWords.accept)
-    .onlyWith('juryAsked', ['yes'])
-    .named(despiteJury)
-    .askedIf(isAsked);
+  const tick = ask.tick(exclusionWords.accept).named(despiteJury).askedIf(isAsked);
   return {
     notice: isAsked ? (
       <Notice kind="warning" title={w.title} text={w.text}>
@@ -83,7 +77,6 @@ export async function exclusionCheck(
       </Notice>
     ) : null,
     questions: tick.parts.questions('', lang),
-    hidden: { juryAsked: 'yes' },
     faults: async (form) => {
       const read = await readValues(tick, { form, lang, today: civilDay(ctx.now()) });
       const isUnticked = read.ok && read.value === false;

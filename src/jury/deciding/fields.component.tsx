@@ -108,11 +108,7 @@ export function rowFields(lang: Lang, row: Row, limit: Limit | null, rowCount: n
 export function sheetFields(lang: Lang, subject: Subject): FormFields<SheetAnswers> {
   const { deciding, state, rows } = subject;
   return {
-    acceptsOpenCall: ask
-      .tick(w.acceptOpen)
-      .onlyWith('lineAsked', ['open'])
-      .named('lineOpen')
-      .askedIf(Boolean(deciding.stillOpen)),
+    acceptsOpenCall: ask.tick(w.acceptOpen).named('lineOpen').askedIf(Boolean(deciding.stillOpen)),
     settings: lineField(lang, subject),
     rows: ask.each(rows, (row) => rowFields(lang, row, deciding.limit, rows.length)),
     refusalReasons: ask.long(w.refusalReasons, { hint: w.refusalReasonsHint, max: reasonsMax }).ifBlank(''),

@@ -19,7 +19,7 @@ function placingHint(placing: MeetingJury['applications'][number]['placing']): L
 
 export function meetingFields(jury: MeetingJury, meeting: Meeting | null): FormField<NewMeeting> {
   const offered = offeredJurors(jury, meeting);
-  // A juror who was removed since the page was shown is still read. An unknown one is ignored, as released.
+  // A juror who was removed since the page was shown is still read.
   const known = (lines: string): string[] => {
     const ticked = new Set(lines.split('\n'));
     return jury.jurors.map((one) => one.id).filter((id) => ticked.has(id));

@@ -44,8 +44,6 @@ async function prepare(manager: Visitor, editor: string, first: number) {
   (await edit(manager, column, { labelFr: 'Revenu', hiddenFromJury: true })).shows(
     summaryWords.hiddenFromJury,
   );
-  const released = { act: 'item', kind: 'question', key: `${salary}`, parent: `${table}`, type: 'text' };
-  assert.equal((await manager.post(editor, { ...released, labelFr: 'Revenus' })).status, 200);
   const answers = {
     [`reply${size}`]: '12',
     [`reply${email}`]: 'lea@secret.invalid',

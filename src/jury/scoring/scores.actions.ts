@@ -26,7 +26,7 @@ export interface Scores {
   readonly lines: readonly SentLine[];
 }
 
-/** The assignment whose review the juror may write, or why there is none. `scale` is blank in a post that does not say it. */
+/** The assignment whose review the juror may write, or why there is none. */
 export function reviewToWrite(
   own: Jury,
   { applicationId, scale }: Omit<Scores, 'lines'>,
@@ -37,7 +37,7 @@ export function reviewToWrite(
   if (own.panel.closedAt) return fault('SCORING_CLOSED');
   const application = own.applications.find((one) => one.id === applicationId);
   if (!application?.isOpen) return fault('ALREADY_DECIDED');
-  return ['', scaleField(own)].includes(scale) ? ok({ assignment, application }) : fault('SCALE_CHANGED');
+  return scale === scaleField(own) ? ok({ assignment, application }) : fault('SCALE_CHANGED');
 }
 
 function untouched(saved: readonly SavedLine[], fresh: readonly SentLine[]): SavedLine[] {

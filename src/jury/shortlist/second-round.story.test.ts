@@ -161,19 +161,15 @@ onEmpty('NLnet sends what is above 5 to a second stage, whose ranking decides', 
   assert.deepEqual(unticked.refusals(exclusionRefusals), { despiteJury: 'EXCLUDED_BY_JURY' });
   const ticked = await manager.send(unticked.form(bulkWords.preview), { despiteJury: true });
   assert.deepEqual(ticked.field('despiteJury').values, ['yes']);
-  const { juryAsked: _asked, ...earlier } = several.form(bulkWords.preview).fields;
-  (await manager.post(bulkPaths.award, { ...earlier, ...terms })).shows(filled(bulkWords.ready, 3));
+  ticked.shows(filled(bulkWords.ready, 3));
 
-  // A released post does not have the question about the open call.
-  const {
-    action,
-    fields: { lineAsked: _, ...released },
-  } = deciding.form(decidingWords.preview);
-  const outsider = await manager.post(action, { ...released, ...letters, [`choice-${five}`]: 'chosen' });
+  const { action, fields } = deciding.form(decidingWords.preview);
+  assert.ok('lineOpen' in (await manager.post(action, { ...fields, ...letters })).refusals());
+  const accepted = { ...fields, lineOpen: 'yes' };
+  const outsider = await manager.post(action, { ...accepted, ...letters, [`choice-${five}`]: 'chosen' });
   assert.deepEqual(outsider.refusals(decidingRefusals), { [`choice-${five}`]: 'NOT_SHORTLISTED' });
-  const preview = await manager.post(action, { ...released, ...letters });
-  const { lineAsked: __, ...confirming } = preview.form(decidingWords.confirm).fields;
-  (await manager.post(action, confirming)).shows(decidingWords.done);
+  const preview = await manager.post(action, { ...accepted, ...letters });
+  (await manager.send(preview.form(decidingWords.confirm))).shows(decidingWords.done);
   const awards = await storedRows(world, 'funding.decision', { outcome: 'awarded' });
   assert.deepEqual(
     awards.map((one) => one['application_id']),
@@ -206,9 +202,8 @@ onEmpty('an award on the application’s own page asks before passing over a pas
   await joinsApplicant(world, 'odile@cap.invalid', ids[0]);
   (await tied.get(forms[1].action)).shows(exclusionWords.unreadable).lacks(rankingWords.belowMark);
 
-  const { juryAsked: _, ...released } = forms[1].fields;
-  await manager.post(forms[1].action, { ...released, ...letter });
-  assert.equal((await storedRows(world, 'funding.decision', { outcome: 'awarded' })).length, 2);
+  const unasked = await manager.post(forms[1].action, { ...forms[1].fields, ...letter });
+  assert.deepEqual(unasked.refusals(exclusionRefusals), { despiteJury: 'EXCLUDED_BY_JURY' });
 });
 
 onEmpty(

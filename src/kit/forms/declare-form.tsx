@@ -79,8 +79,6 @@ export interface FormHandling<Thing, Code extends string, Done> {
   readonly revise?: ((thing: Thing) => Revision | null) | undefined;
   /** The form is a draft, which is stored while it is typed. */
   readonly autosave?: Autosave<Thing> | undefined;
-  /** For a form that was released so: a post that accepts JSON is refused with `{ faults: [{ field, code }] }`. */
-  readonly refusesInJson?: boolean;
   /** What the file question takes. Its route is then an `upload`. */
   readonly files?: FileFields[string];
   /** The name of the file question; `files` unless said. */
@@ -198,10 +196,6 @@ async function withPdfWarning(
     if (fault) return replaceConfirmation(visit, response, fault);
   }
   return response;
-}
-
-export function acceptsJson({ request }: Visit): boolean {
-  return request.headers.get('accept')?.startsWith('application/json') ?? false;
 }
 
 function isInBackground({ request }: Visit): boolean {
@@ -389,8 +383,6 @@ async function refuse<Thing, Done>(
     const refusal = typeof one === 'string' ? { code: one, field: null } : one;
     return { ...refusal, field: refusal.field ?? declaration.faultFields?.[refusal.code] };
   });
-  if (declaration.refusesInJson && acceptsJson(visit))
-    return json({ faults: placed.map(({ field = null, code }) => ({ field, code })) }, 422);
   const faults = faultsOf(placed, declaration.refusals, { lang: visit.lang, fields, values });
   // Saving tidies what was typed: a merge would show the person's own text as a colleague's.
   const merged =

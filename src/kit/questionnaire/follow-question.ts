@@ -28,13 +28,6 @@ export const followRefusals = {
   },
 } as const;
 
-/** A hidden field of the page. A post without it is not asked, and the content follows as it did before release 0.9. */
-export const asksFollow = { asksFollow: 'yes' } as const;
-
-export function mayAskFollow(form: Form): boolean {
-  return form.text('asksFollow') !== '';
-}
-
 /** An answer holds for one wording, so another wording is asked about again. */
 export function followField({ id, now }: Rewording): string {
   return `follows-${sha256(`${id} ${now}`).slice(0, 10)}`;

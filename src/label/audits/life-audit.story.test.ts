@@ -18,7 +18,7 @@ async function yearOver(world: World): Promise<{ id: string; promise: string }> 
   await addFiled(world, id, { jobs: 100, commitments: [{ id: promise, due: '2027-03' }] });
   const lead = await world.enter('mandate/essai-lead');
   await lead.submit(await lead.get('/candidatures/essai/engagements'), 'Publier le document d’engagement');
-  const later = { what: 'due_changed', said: 'Les travaux durent', due_month: '9', due_year: '2027' };
+  const later = { what: 'due_changed', said: 'Les travaux durent', due: '2027-09' };
   await postWithFile(lead, `/candidatures/essai/suivi/${promise}`, later);
   return { id, promise };
 }

@@ -7,7 +7,7 @@ import { AutosaveStatus } from '#kit/forms/autosave-status.tsx';
 import { unansweredField, wholeTexts } from '#kit/forms/last-save.ts';
 import { withStandardDates } from '#kit/forms/typed-answers.ts';
 import { TypingField } from '#kit/forms/unsent/typing-field.tsx';
-import { json, redirect } from '#kit/http/answers.ts';
+import { redirect } from '#kit/http/answers.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
@@ -16,7 +16,6 @@ import { criterionFields, isDateField } from '../calls/call-fields.rules.ts';
 import { checkCallFile } from '../calls/call-file.queries.ts';
 import { callDifferences } from '../calls/difference.rules.ts';
 import { draftCallWords } from '../calls/editor.messages.ts';
-import { savedAnswer } from '../core/saved-answer.page.ts';
 import { type DraftField, type JsonObject, listUnder, textIn, under } from '../model/draft-field.rules.ts';
 import { saveEditionDraft } from './draft.actions.ts';
 import { DraftFaults, draftCrumbs, draftName, openDraft, placeOf } from './draft.component.tsx';
@@ -65,7 +64,7 @@ export const showDraftPage: Screen = async (visit) => {
 
 /**
  * POST of the same: saves, and adds, moves or takes away what a button names. A colleague's text is never written over: the page comes
- * back with both. A program that asks for JSON gets `{version, savedAt, hour}` or 409.
+ * back with both.
  */
 export const postDraftPage: Screen = async (visit) => {
   const draft = await openDraft(visit);
@@ -97,8 +96,6 @@ export const postDraftPage: Screen = async (visit) => {
     return done.ok
       ? autosaveDone(visit, { hidden: { version: String(done.value.version) } })
       : autosaveConflict(visit);
-  const byFetch = visit.request.headers.get('accept')?.startsWith('application/json') ?? false;
-  if (byFetch) return done.ok ? savedAnswer(visit.lang, done.value) : json({ code: 'STALE' }, 409);
   if (done.ok)
     return redirect(visit, `/appels/brouillons/${draft.slug}/${at}${act ? anchorOf(part, act) : ''}`);
   return draw(visit, { draft: await openDraft(visit), fields, part, isStale: true }, 409);

@@ -95,7 +95,7 @@ onPeople('a supporter learns the deadline, gets a copy, and gets a new link late
   const before = (await outbox(world)).length;
   await visitor.post(link, { ...signer, structure: 'Harbour', body: 'Yes.', step: 'sign', version: '0' });
   (await visitor.get(link)).shows(letterSigningWords.signedTitle);
-  assert.equal((await outbox(world)).length, before, 'a post of release 0.8 mails nobody');
+  assert.equal((await outbox(world)).length, before + 1, 'the signatory gets a copy');
 });
 
 onPeople(

@@ -3,8 +3,7 @@
 import type { CitedDeliberation } from '#council/public.ts';
 import type { Source, Target } from '#evidence/public.ts';
 import type { Cents } from '#kit/base/money.ts';
-import { ok, refuse } from '#kit/base/result.ts';
-import { isPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
+import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { ask } from '#kit/fields/ask.ts';
 import type { FormField, Label } from '#kit/fields/form-field.ts';
 import { draftCallWords } from '../calls/editor.messages.ts';
@@ -15,35 +14,20 @@ import {
   amendmentKinds,
   type CommitmentDraft,
   commitmentKinds,
-  dueFromParts,
 } from './commitment-form.rules.ts';
 import { commitmentWords as w } from './messages.ts';
 import { resolutionName } from './resolution.component.tsx';
 import { targetField } from './target.component.ts';
 import { targetWords } from './target.messages.ts';
 
-/** A date, a month or a year, or null. Programs may send `<name>_day`, `<name>_month` and `<name>_year` instead. */
+/** A date, a month or a year, or null. Whether a blank is allowed may depend on another answer, so the caller checks it. */
 export function dateField(
   name: string,
   label: Label,
   { optional = false } = {},
 ): FormField<PartialDate | null> {
-  const date = ask.date(label, { hint: w.dateHint });
-  return ask
-    .group({
-      whole: (optional ? date.optional() : date).asText().named(name),
-      day: ask.hidden().named(`${name}_day`),
-      month: ask.hidden().named(`${name}_month`),
-      year: ask.hidden().named(`${name}_year`),
-    })
-    .resolve<PartialDate | null>(
-      ({ whole, ...parts }) => {
-        const read = dueFromParts(parts);
-        if (read.ok && (read.value !== null || whole === '')) return read;
-        return read.ok && isPartialDate(whole) ? ok(whole) : refuse({ field: name, code: 'DUE_INVALID' });
-      },
-      (whole) => ({ whole: whole ?? '', day: '', month: '', year: '' }),
-    );
+  const date = ask.date(label, { hint: w.dateHint }).codes({ default: 'DUE_INVALID' });
+  return (optional ? date.optional() : date.ifBlank(null)).named(name);
 }
 
 export function amountField(label: Label, hint?: Label): FormField<Cents | null> {

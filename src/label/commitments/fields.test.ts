@@ -19,17 +19,15 @@ test('an empty amount and an empty date are unknown, never zero', async () => {
   assert.equal((await commitment({ amount: '0' })).amountCents, 0n);
 });
 
-test('a date is read from its one field, or from the three that programs send', async () => {
+test('a date is read from one field', async () => {
   assert.equal((await commitment({ due: '2027-06' })).due, '2027-06');
-  assert.equal((await commitment({ due_month: '6', due_year: '2027' })).due, '2027-06');
-  assert.equal((await commitment({ due: '2026', due_year: '2027' })).due, '2027');
   assert.deepEqual(await faultsOf(commitmentFields([]), { ...totem, due: 'bientôt' }), {
     due: 'DUE_INVALID',
   });
 });
 
 test('every fault of a commitment at once', async () => {
-  assert.deepEqual(await faultsOf(commitmentFields([]), { amount: 'x', due_day: '3' }), {
+  assert.deepEqual(await faultsOf(commitmentFields([]), { amount: 'x', due: '3' }), {
     wording: 'WORDING_REQUIRED',
     owner: 'OWNER_REQUIRED',
     kind: 'KIND_REQUIRED',
@@ -45,7 +43,7 @@ test('every fault of a commitment at once', async () => {
 });
 
 test('an amendment says one thing, dated', async () => {
-  const late = { what: 'amount_set', words: 'Voté', amount: '120 000', at_month: '3', at_year: '2027' };
+  const late = { what: 'amount_set', words: 'Voté', amount: '120 000', at: '2027-03' };
   assert.deepEqual(await answersOf(amendment, late), {
     kind: 'amount_set',
     at: '2027-03',
@@ -56,12 +54,12 @@ test('an amendment says one thing, dated', async () => {
     mark: undefined,
   });
   assert.equal((await answersOf(amendment, { what: 'note', words: 'Rien de neuf' })).at, null);
-  const putOff = { what: 'due_changed', words: 'Travaux', due_year: '2028', at_year: '2027' };
+  const putOff = { what: 'due_changed', words: 'Travaux', due: '2028', at: '2027' };
   assert.equal((await answersOf(amendment, putOff)).due, '2028');
 });
 
 test('every fault of an amendment at once', async () => {
-  const faults = (answers) => faultsOf(amendment, { words: 'x', at_year: '2027', ...answers });
+  const faults = (answers) => faultsOf(amendment, { words: 'x', at: '2027', ...answers });
   assert.deepEqual(await faultsOf(amendment, {}), { words: 'WORDS_REQUIRED', what: 'WHAT_REQUIRED' });
   assert.deepEqual(await faultsOf(amendment, { what: 'fulfilled' }), {
     words: 'WORDS_REQUIRED',
@@ -70,11 +68,11 @@ test('every fault of an amendment at once', async () => {
   assert.deepEqual(await faults({ what: 'amount_set' }), { amount: 'AMOUNT_REQUIRED' });
   assert.deepEqual(await faults({ what: 'due_changed' }), { due: 'DUE_REQUIRED' });
   assert.deepEqual(await faults({ what: 'note', amount: '3' }), { what: 'AMOUNT_OR_OTHER' });
-  assert.deepEqual(await faults({ what: 'fulfilled', due_year: '2028' }), { what: 'DUE_OR_OTHER' });
+  assert.deepEqual(await faults({ what: 'fulfilled', due: '2028' }), { what: 'DUE_OR_OTHER' });
 });
 
 test('a target needs its indicator and its value, and two blanks remove it', async () => {
-  const target_indicator = 'directory:company_jobs';
+  const target_indicator = 'directory:territory_jobs';
   assert.partialDeepStrictEqual((await commitment({ target_indicator, target_value: '1 600' })).target, {
     indicator: target_indicator,
     value: 1600,

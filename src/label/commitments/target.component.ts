@@ -8,7 +8,7 @@ import { targetWords as w } from './target.messages.ts';
 
 type Named = Omit<Target, 'value'>;
 
-/** The value that a commitment promises. A post without these fields gives undefined. `saved` is offered even if its call dropped it. */
+/** The value that a commitment promises. `saved` is offered even if its call dropped it. */
 export function targetField(indicators: readonly CallIndicator[], saved?: Target): FormField<Target | null> {
   const inDirectory = (code: keyof typeof directoryIndicators): Named => ({
     indicator: directoryPrefix + code,
@@ -26,23 +26,20 @@ export function targetField(indicators: readonly CallIndicator[], saved?: Target
     inDirectory('territory_companies'),
   ];
   if (saved && !offered.some((one) => one.indicator === saved.indicator)) offered.push(saved);
-  // A program written for an earlier release still posts these.
-  const accepted = [inDirectory('company_jobs'), inDirectory('companies'), ...offered];
-  const among = (items: readonly Named[]): FormField<Named> =>
-    ask.one(
-      w.indicator,
-      items,
-      ({ indicator, name }, lang) => {
-        const detail = indicator.startsWith(directoryPrefix)
-          ? w.inDirectory
-          : indicators.find((one) => one.key === indicator)?.unit;
-        return { value: indicator, label: detail?.[lang] ? `${name[lang]} (${detail[lang]})` : name[lang] };
-      },
-      { prompt: w.none },
-    );
+  const named = ask.one(
+    w.indicator,
+    offered,
+    ({ indicator, name }, lang) => {
+      const detail = indicator.startsWith(directoryPrefix)
+        ? w.inDirectory
+        : indicators.find((one) => one.key === indicator)?.unit;
+      return { value: indicator, label: detail?.[lang] ? `${name[lang]} (${detail[lang]})` : name[lang] };
+    },
+    { prompt: w.none },
+  );
   return ask
     .group({
-      named: among(accepted).askedAs(among(offered)).optional().named('target_indicator'),
+      named: named.optional().named('target_indicator'),
       value: ask.number(w.value, { hint: w.valueHint, min: 0 }).optional().named('target_value'),
     })
     .resolve<Target | null>(

@@ -115,7 +115,7 @@ export function saveNote(
       const reader = { db: readOnly(tx) };
       const record = (pledge: Pledge): Promise<void> =>
         recordPledge(tx, { candidatureId, noteId: id }, pledge, by);
-      const records = mayAddCommitment(await holdCandidature(tx, candidatureId)) && values.recordsPledges;
+      const records = mayAddCommitment(await holdCandidature(tx, candidatureId));
       const stored = await findNote(reader, candidatureId, id);
       const owners = ownersAfter(stored, council);
       const own = (await dossierPledges(reader, candidatureId)).filter(({ owner }) =>

@@ -125,7 +125,6 @@ story(
       'pledges-3-wording': 'Financer le lieu',
       'pledges-3-kind': 'cash',
     };
-    // As release 0.8 posted it.
     const create = () =>
       team.post(notePath(slug), { ...answers, project: 'Projet', once: crypto.randomUUID() });
     const note = await create();
@@ -150,7 +149,7 @@ story(
       number: 'D-2',
       outcome: 'adopted',
     });
-    assert.deepEqual(await pledged(world, council), []);
+    assert.deepEqual(await pledged(world, council), [5_000_000n, 5_000_000n, null]);
     const form = (await team.follow(recorded, (lang) => w.toSettle[lang](council))).form(w.settle);
     const lowered = { [form.named((lang) => w.votedAmount[lang]('Financer le salon'))]: '40 000' };
     await team.send(form, lowered);

@@ -29,8 +29,6 @@ const handling = {
   faultFields: { NOTE_EXISTS: 'council', PLEDGE_RESEMBLES: 'areDistinct' },
 };
 
-const hidden = { recordsPledges: 'yes' };
-
 function save(
   { ctx, viewer }: Visit,
   facts: NoteFacts,
@@ -103,7 +101,6 @@ export const newNoteForm: ActScreens = fieldScreens({
       before: notes.length > 0 && <NoteLinks visit={visit} list={list} />,
       folded: notes.length > 0 ? words.another : undefined,
       values: proposed,
-      hidden,
       button: words.create,
       after: hasCouncils && may(visit.viewer, labelPermissions, 'candidature.lend') && (
         <p>
@@ -151,7 +148,6 @@ export const editNoteForm: ActScreens = fieldScreens({
       ...note,
       pledges: note.pledges.map((one) => rowOf(one.recorded ? one : { ...one, id: undefined })),
     },
-    hidden,
     button: w.save[visit.lang],
     after: (
       <>

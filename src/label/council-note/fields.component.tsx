@@ -77,7 +77,6 @@ export function noteFields(
       })
       .check((rows) => hasRepeatedRow(rows) && 'PLEDGE_TWICE')
       .or([]),
-    recordsPledges: ask.hidden().map((text) => text !== ''),
     areDistinct: ask.tick(w.distinct).askedIf(asksIfDistinct),
   });
 }

@@ -1,5 +1,5 @@
 // A request is a pledge that waits in its note, and reaches the dossier when the vote is confirmed. Release 0.8 stored all
-// pledges so. A post written for it still does, and so does a note whose dossier takes no new commitment.
+// pledges so. A note whose dossier takes no new commitment does too.
 import { nameBasedId } from '#kit/base/ids.ts';
 import { matchRows } from './matching.rules.ts';
 import { commitmentOf, type Pledge, rowOf, type StoredNote, termsOf, withKnownTerms } from './rules.ts';

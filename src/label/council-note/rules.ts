@@ -85,7 +85,7 @@ export function rowOf({
   };
 }
 
-/** All that a row says, to tell whether it has changed. A released form posts its hash. */
+/** All that a row says, to tell whether it has changed. */
 export function termsOf({ wording, kind, amountCents, due }: PledgeRow): string {
   return JSON.stringify([wording, kind, amountCents, due]);
 }

@@ -16,8 +16,6 @@ export interface NoteAnswers {
   readonly council: string;
   readonly project: string;
   readonly pledges: readonly PledgeRow[];
-  /** False keeps the rows as requests. */
-  readonly recordsPledges: boolean;
   /** The new rows are none of the dossier's commitments, however much they resemble them. */
   readonly areDistinct: boolean;
 }

@@ -61,7 +61,6 @@ export const sendingForm: DeclaredForm<Sendable> = fieldForm({
     slides: ask.tick(slideWords.send, { hint: slideWords.sendHint }),
     seen: ask.hidden(),
     seenSlides: ask.hidden(),
-    checksOwners: ask.hidden(),
   }),
   form: (visit, sendable) => {
     const { note, papers, councils } = sendable;
@@ -70,7 +69,7 @@ export const sendingForm: DeclaredForm<Sendable> = fieldForm({
       note.councilId ? id === note.councilId : isSameOrganisation(name, note.council);
     return {
       path: `${back(visit, sendable)}/envoi`,
-      hidden: { seen: sha256(papers.note), seenSlides: deckHash(sendable.deck), checksOwners: 'yes' },
+      hidden: { seen: sha256(papers.note), seenSlides: deckHash(sendable.deck) },
       saved: { council: councils.find(isMeant), slides: !note.sent || note.sent.deck !== undefined },
       intro: note.sent ? w.changed : w.sendHint,
       button: note.sent ? w.sendAgain : w.send,
@@ -83,7 +82,7 @@ export const sendingForm: DeclaredForm<Sendable> = fieldForm({
     const mayLackPledges = note.otherOwners
       .filter(isUnanswered)
       .some(({ name, answer }) => answer === 'doubtful' || isSameOrganisation(name, values.council.name));
-    if (values.checksOwners && mayLackPledges) return refuse('OWNER_DOUBTFUL' as const);
+    if (mayLackPledges) return refuse('OWNER_DOUBTFUL' as const);
     const to = { councilId: values.council.id, papers: values.slides ? { ...papers, deck } : papers };
     return sendNote(ctx, candidature.id, { id: note.id, to, once: key, publicUrl: site.publicUrl });
   },

@@ -62,12 +62,9 @@ export const settlingForm: DeclaredForm<Voted> = fieldForm({
         .named(`amount-${postedKey(pledge, unconfirmed).slice(0, 12)}`)
         .askedIf(rowOf(pledge).kind !== 'result'),
     ),
-    // Release 0.8 did not list the dossier's own commitments, so its posts say nothing about them.
-    listsAll: ask.hidden(),
   }),
   form: ({ lang }, { candidature, note, unconfirmed, certain }) => ({
     path: `${notePath(candidature.slug, note.id)}/engagements`,
-    hidden: { listsAll: 'yes' },
     values: { voted: certain, amounts: unconfirmed.map((pledge) => pledge.amountCents) },
     button: w.settle[lang],
   }),
@@ -78,7 +75,7 @@ export const settlingForm: DeclaredForm<Voted> = fieldForm({
     const unticked = unconfirmed.filter(
       (one) => !isRequest(one) && !voted.has(one.id) && !changed.includes(one),
     );
-    const notVoted = values.listsAll && (isOwnVote || voted.size > 0) ? unticked.map(({ id }) => id) : [];
+    const notVoted = isOwnVote || voted.size > 0 ? unticked.map(({ id }) => id) : [];
     const target = { candidatureId: candidature.id, noteId: note.id };
     return settlePledges(ctx, viewer, target, { resolutionId: vote?.id ?? null, voted, notVoted, once: key });
   },

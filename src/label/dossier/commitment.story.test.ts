@@ -61,8 +61,7 @@ story(
     const fields = {
       ...form.fields,
       words: 'Voté en conseil',
-      at_month: '3',
-      at_year: '2027',
+      at: '2027-03',
       amount: '150 000',
     };
     const page = await team.post(form.action, fields);

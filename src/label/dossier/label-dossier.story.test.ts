@@ -81,31 +81,6 @@ story(
 );
 
 story(
-  'the autosave of a page gets JSON: a version, 409 with their text, 422 with the faults',
-  async ({ enter }) => {
-    const first = await enter('mandate/territory-editor');
-    const second = await enter('mandate/territory-editor-2');
-    const send = (who: typeof first, fields: Record<string, string>) =>
-      who.raw(question, {
-        method: 'POST',
-        headers: { accept: 'application/json', 'content-type': 'application/x-www-form-urlencoded' },
-        body: new URLSearchParams({ act: 'save', ...fields }).toString(),
-      });
-    const saved = await send(first, { text: 'Un', version: '0' });
-    assert.equal(saved.status, 200);
-    assert.deepEqual(Object.keys((await saved.json()) as object).sort(), ['hour', 'savedAt', 'version']);
-    const repeated = await send(first, { text: 'Un', version: '0' });
-    assert.equal(repeated.status, 200);
-    assert.equal(((await repeated.json()) as { version: number }).version, 1);
-    const stale = await send(second, { text: 'Deux', version: '0' });
-    assert.equal(stale.status, 409);
-    assert.deepEqual(await stale.json(), { theirs: { text: 'Un', version: 1 } });
-    const blank = await send(second, { act: 'blank', text: '', version: '1' });
-    assert.equal(blank.status, 422);
-  },
-);
-
-story(
   'a blank without a reason is refused with the text kept; with one it is an answer',
   async ({ enter }) => {
     const editor = await enter('mandate/territory-editor');

@@ -5,7 +5,6 @@ import { isStored } from '#kit/files/file-store.ts';
 import type { ZipEntry } from '#kit/files/zip-stream.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { IssuedFile } from '#people/public.ts';
-import { pieceLimits } from '../model/completeness.rules.ts';
 import { attachmentsOf } from './attachments.component.ts';
 import { readDossierFile } from './dossier-file.queries.ts';
 import { type Attachment, dossierFileName } from './dossier-file.rules.ts';
@@ -54,8 +53,7 @@ export async function archivedFiles(
       pictures.look,
       await keptPictures(ctx, printed, pictures),
     );
-    const typeset = pdf.size <= pieceLimits.maxBytes ? { filename: `${name}.pdf`, sha256: pdf.sha256 } : null;
-    const file = illustrations ? withIllustrations(plain, illustrations, typeset) : plain;
+    const file = illustrations ? withIllustrations(plain, illustrations) : plain;
     const signed = JSON.stringify(await signedDocument(ctx, file), null, 2);
     documents.push(...picturesIn(illustrations).map((picture) => stored('images', picture)), {
       path: [dossierFileName],

@@ -7,7 +7,6 @@ import { perimeterText, territoryPerimeter } from '#register/public.ts';
 import { ownAddress } from '../candidatures/own-address.queries.ts';
 import { countedFigures } from '../dossier/figures/queries.ts';
 import { findQuestionnaire } from '../dossier/questionnaire/queries.ts';
-import { letterFile } from '../letters/files/rules.ts';
 import type { SignedLetter } from '../letters/queries.ts';
 import { hiddenPublishedLetters } from '../letters/supporters/queries.ts';
 import { slotName } from '../model/completeness.rules.ts';
@@ -18,7 +17,6 @@ import {
   type FileFigure,
   type FileLetter,
   type FileVote,
-  signedLettersKey,
 } from './dossier-file.rules.ts';
 import type { PrintedDossier } from './queries.ts';
 
@@ -59,7 +57,6 @@ export async function readDossierFile(visit: Visit, dossier: PrintedDossier): Pr
         blankReason: reasonOf(piece),
         files: 'given' in piece ? piece.given.map(({ filename, sha256 }) => ({ filename, sha256 })) : [],
       })),
-      ...signedLetters(dossier),
     ],
     questionnaire: await readQuestionnaire(ctx, dossier),
     governance: content.governance ? { ...content.governance, seats: [...content.governance.seats] } : null,
@@ -82,12 +79,6 @@ async function hiddenLetters(
   const hidden = await hiddenPublishedLetters(ctx, candidature.id);
   const ids = letters.map((one) => one.invitationId).filter((id) => hidden.includes(id));
   return ids.length > 0 ? { hiddenLetters: ids } : {};
-}
-
-function signedLetters({ letters }: PrintedDossier): DossierFile['documents'] {
-  const files = letters.flatMap((one) => letterFile(one) ?? []);
-  const name = { fr: 'Lettres de soutien', en: 'Letters of support' };
-  return files.length === 0 ? [] : [{ key: signedLettersKey, name, blankReason: null, files }];
 }
 
 function reasonOf(filled: Filled<unknown>): string | null {

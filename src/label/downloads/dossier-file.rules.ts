@@ -12,7 +12,7 @@ import { letterBodyMax } from '../letters/letter-form.rules.ts';
 import { measureKeys } from '../model/call-content.rules.ts';
 import { promiseKinds } from '../model/deposit-content.rules.ts';
 import { holderKeys } from '../model/governance.rules.ts';
-import { illustrationsShape, picturesIn, typesetKey } from './illustrations.rules.ts';
+import { illustrationsShape, picturesIn } from './illustrations.rules.ts';
 
 export const dossierFileName = 'dossier.json';
 
@@ -206,12 +206,12 @@ export type FileLetter = z.output<typeof letter>;
 export type FileVote = z.output<typeof vote>;
 export type Attachment = z.output<typeof attachment>;
 
-/** The key of the entry of `documents` that gives release 0.7 the letters' PDFs. Later releases skip it. */
-export const signedLettersKey = 'totem-signed-letters';
+/** Files made by releases 0.8 to 0.10 repeat their PDF, pictures and letters under these keys. */
+const repeatedKeys = ['totem-typeset-dossier', 'totem-signed-letters'];
 
 /** Those that the team attached. */
 export function documentsIn({ documents }: DossierFile): DossierFile['documents'] {
-  return documents.filter(({ key }) => key !== typesetKey && key !== signedLettersKey);
+  return documents.filter(({ key }) => !repeatedKeys.includes(key));
 }
 
 /** Every file that must be in the archive. */

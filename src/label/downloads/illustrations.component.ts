@@ -1,4 +1,4 @@
-// Adds a dossier's tables, pictures and data to dossier.json, in a way that every release can import.
+// Adds a dossier's tables, pictures and data to dossier.json.
 
 import { withPictureLayouts } from '#kit/formats/rich-text.ts';
 import { embedsOf, sourceMax } from '../dossier/answers/rules.ts';
@@ -6,8 +6,8 @@ import type { Frozen } from '../model/deposit-content.rules.ts';
 import { blocksOf, type LogoFile, type Look, type ShownFile, shownFile } from '../model/rich-answer.rules.ts';
 import { pictureName } from '../model/rich-answer-text.rules.ts';
 import { mapImage } from './answer-blocks.component.ts';
-import type { Attachment, DossierFile } from './dossier-file.rules.ts';
-import { type FilePicture, type Illustrations, picturesIn, typesetKey } from './illustrations.rules.ts';
+import type { DossierFile } from './dossier-file.rules.ts';
+import type { FilePicture, Illustrations } from './illustrations.rules.ts';
 import { downloadWords } from './messages.ts';
 
 /** Undefined for a dossier of plain answers without a cover. `files` are the hashes of the pictures that are not lost. */
@@ -60,14 +60,8 @@ function withLayoutsApart(text: string): Omit<Illustrations['answers'][number], 
   return { text: withPictureLayouts(text, () => undefined), layouts };
 }
 
-/** `typeset` is the PDF, unless it is too large to be an attachment. */
-export function withIllustrations(
-  file: DossierFile,
-  illustrations: Illustrations,
-  typeset: Attachment | null,
-): DossierFile {
-  const photos = picturesIn(illustrations).filter(({ filename }) => filename.endsWith('.jpg'));
-  const files = [...(typeset ? [typeset] : []), ...photos];
+/** `answers` keeps each text in plain words, within the length that the file's format allows. */
+export function withIllustrations(file: DossierFile, illustrations: Illustrations): DossierFile {
   const ending = `…\n\n${downloadWords.continuedInPdf.fr}`;
   // As a list, a table repeats its columns' names.
   const fitted = (text: string): string =>
@@ -75,10 +69,6 @@ export function withIllustrations(
   return {
     ...file,
     answers: file.answers.map((one) => ({ ...one, text: fitted(one.text) })),
-    documents: [
-      ...file.documents,
-      { key: typesetKey, name: downloadWords.typeset, blankReason: null, files },
-    ],
     illustrations,
   };
 }

@@ -1,9 +1,6 @@
-// The member `illustrations` of dossier.json: the answers of syntax 2, and what they show. Release 0.7 ignores it.
+// The member `illustrations` of dossier.json: the answers of syntax 2, and what they show.
 import { z } from 'zod';
 import { embedsMax, embedsOf, limitFault, sourceMax } from '../dossier/answers/rules.ts';
-
-/** The key of the entry of `documents` that gives release 0.7 the typeset PDF and the pictures. Later releases skip it. */
-export const typesetKey = 'totem-typeset-dossier';
 
 const line = z.string().max(2000);
 const text = z.string().max(20_000);
@@ -37,7 +34,7 @@ const block = z.object({
 
 const layout = z.object({ width: z.number().nullable(), isBeside: z.boolean() });
 
-/** `layouts` has the size and row of each picture of `text`. They are not in it, since release 0.8 would lose those pictures. */
+/** `layouts` has the size and row of each picture of `text`. */
 const answer = z
   .object({
     key: line,

@@ -4,7 +4,6 @@ export const downloadWords = {
   draft: { fr: 'Brouillon', en: 'Draft' },
   fictitious: { fr: 'Dossier fictif', en: 'Fictitious' },
   folder: { fr: 'pieces', en: 'attachments' },
-  typeset: { fr: 'Dossier mis en page et ses images', en: 'The typeset application and its pictures' },
   continuedInPdf: { fr: 'La suite est dans le PDF du dossier.', en: 'The rest is in the application’s PDF.' },
   applicant: { fr: 'Candidat', en: 'Applicant' },
   organiser: { fr: 'Organisateur de l’appel', en: 'Call organiser' },

@@ -10,12 +10,7 @@ import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/declare-form.tsx';
 import type { Form } from '#kit/http/form.ts';
 import { hidden } from '#kit/http/route-line.ts';
-import {
-  type FollowRefusal,
-  followAnswer,
-  mayAskFollow,
-  unansweredFollows,
-} from '#kit/questionnaire/follow-question.ts';
+import { type FollowRefusal, followAnswer, unansweredFollows } from '#kit/questionnaire/follow-question.ts';
 import { personCards } from '#people/public.ts';
 import type { ExternalRecord } from '../candidatures/external.queries.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
@@ -184,10 +179,10 @@ async function editedContent(
   { outline, labels, lang, posted, mayDropAnswers }: CallEdit,
 ): Promise<Result<CallContent, EditRefusal>> {
   const before = candidature.call.content;
-  const history = mayAskFollow(posted) ? await readItemHistory(ctx, candidature) : undefined;
-  const replaced = history ? replacedLines(before, outline, lang, history) : [];
+  const history = await readItemHistory(ctx, candidature);
+  const replaced = replacedLines(before, outline, lang, history);
   const followed = new Set(replaced.filter((one) => followAnswer(posted, one)).map((one) => one.id));
-  const content = withOutline(before, outline, lang, history && { history, followed });
+  const content = withOutline(before, outline, lang, { history, followed });
   if (!content.ok) return refuse(...content.refusals.map((one) => ({ ...one, field: 'questions' as const })));
   const dropped = mayDropAnswers ? [] : await droppedAnswers(ctx, candidature.id, before, content.value);
   const refusals: EditRefusal[] = [

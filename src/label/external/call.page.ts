@@ -13,11 +13,9 @@ import { keyWithContent } from '#kit/forms/submission-keys.ts';
 import type { Form } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import {
-  asksFollow,
   type FollowRefusal,
   followQuestion,
   followRefusals,
-  mayAskFollow,
   type Rewording,
   withProposedAnswers,
 } from '#kit/questionnaire/follow-question.ts';
@@ -185,7 +183,7 @@ async function loadEdited(visit: Visit): Promise<EditedCall> {
   const external = await loadExternal(visit);
   const { candidature } = external;
   const posted = visit.request.method === 'POST' && !readForms.has(visit.request) ? await visit.form() : null;
-  if (!posted || !mayAskFollow(posted)) return { ...external, posted, replaced: [] };
+  if (!posted) return { ...external, posted, replaced: [] };
   const history = await readItemHistory(visit.ctx, candidature);
   const replaced = replacedLines(candidature.call.content, posted.text('questions'), visit.lang, history);
   return { ...external, posted, replaced };
@@ -230,7 +228,7 @@ export const editCallForm: ActScreens = actScreens({
       lead: w.editLead,
       crumbs: dossierFrame(lang, candidature).crumbs,
       before: wordFormOffer(visit, `${path}/formulaire`, read),
-      hidden: { ...asksFollow, ...(labels && { [labelsField.name]: labels }) },
+      hidden: labels ? { [labelsField.name]: labels } : {},
       // The proposed questions are an edit of the stored ones.
       values: read && { [versionField]: versionOf(names, asTexts(saved)) },
       saved: read ? { ...saved, questions: proposedOutline(read.items, lang, call.content) } : saved,

@@ -150,11 +150,9 @@ onEmpty(
     );
     await answer('Le port');
     const edit = (fields) => send(lead, `${file}/externe/appel`, w.save.fr, fields);
-    const { asksFollow, ...released } = (await lead.get(`${file}/externe/appel`)).form(w.save).fields;
-    await lead.post(`${file}/externe/appel`, {
-      ...released,
-      questions: 'Votre projet ?\nVos grands atouts ?',
-    });
+    const asked = (await edit({ questions: 'Votre projet ?\nVos grands atouts ?' })).form(w.save);
+    const follows = Object.keys(asked.fields).filter((name) => name.startsWith('follows-'));
+    await lead.send(asked, Object.fromEntries(follows.map((name) => [name, 'yes'])));
     assert.match((await lead.get(`${file}/dossier/questions/vos-atouts`)).text, /Vos grands atouts.*Le port/);
     assert.match(
       (await edit({ questions: 'Votre projet ?' })).text,

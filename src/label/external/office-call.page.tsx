@@ -9,7 +9,7 @@ import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { asksFollow, followField, followWords, type Rewording } from '#kit/questionnaire/follow-question.ts';
+import { followField, followWords, type Rewording } from '#kit/questionnaire/follow-question.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { callDoor } from '../calls/opening-period.rules.ts';
 import { type ExternalRecord, externalCall } from '../candidatures/external.queries.ts';
@@ -133,11 +133,10 @@ async function loadUpdate(visit: Visit): Promise<Update> {
   const [candidature, record] = await ownExternal(visit, chosen.dossier);
   const calls = await officeCalls(visit, candidature.organisationId);
   const call = calls.find((one) => one.id === chosen.call && answers(record, one));
-  const isAsked = (await hiddenField(visit, 'asksFollow')) !== '';
   return {
     candidature,
     call,
-    replaced: call && isAsked ? await replacedItems(visit, candidature, call) : [],
+    replaced: call ? await replacedItems(visit, candidature, call) : [],
   };
 }
 
@@ -155,7 +154,7 @@ export const updateForm = fieldForm({
   },
   form: ({ lang }, { candidature, call, replaced }) => ({
     path: externalCallsPath,
-    hidden: { call: call?.id ?? '', dossier: candidature.slug, ...asksFollow, act: 'update' },
+    hidden: { call: call?.id ?? '', dossier: candidature.slug, act: 'update' },
     values: Object.fromEntries(replaced.map((one) => [followField(one), 'no' as const])),
     intro: officeCallWords.updateHint[lang],
     button: { label: officeCallWords.update[lang], kind: 'secondary' },

@@ -8,7 +8,7 @@ async function follow(answers: Record<string, string>, fileField?: 'file') {
   const codes = Object.values(await faultsOf(followUpFields, answers, fileField)).sort();
   return codes.length > 0 ? codes : (await answersOf(followUpFields, answers, fileField)).followUp;
 }
-const kept = { what: 'kept', said: 'Ouvert', happened_month: '6', happened_year: '2027' };
+const kept = { what: 'kept', said: 'Ouvert', happened: '2027-06' };
 
 test('kept is shown by a piece or a dated address, never by both nor by nothing', async () => {
   assert.deepEqual(await follow(kept), ['EVIDENCE_REQUIRED']);
@@ -36,7 +36,7 @@ test('every fault at once', async () => {
     'SEEN_FUTURE',
     'URL_INVALID',
   ]);
-  assert.deepEqual(await follow({ ...kept, happened_month: '7', url: 'javascript:alert(1)', seen_on: 'x' }), [
+  assert.deepEqual(await follow({ ...kept, happened: '2027-07', url: 'javascript:alert(1)', seen_on: 'x' }), [
     'HAPPENED_FUTURE',
     'SEEN_REQUIRED',
     'URL_INVALID',
@@ -44,15 +44,15 @@ test('every fault at once', async () => {
 });
 
 test('not kept or void needs a reason and no proof; a new date is today at the earliest', async () => {
-  assert.deepEqual(await follow({ what: 'void', said: 'Sans objet', happened_year: '2027' }), {
+  assert.deepEqual(await follow({ what: 'void', said: 'Sans objet', happened: '2027' }), {
     what: 'void',
     said: 'Sans objet',
     happened: '2027',
     address: null,
   });
-  const later = { what: 'due_changed', said: 'Travaux', due_month: '6', due_year: '2027' };
+  const later = { what: 'due_changed', said: 'Travaux', due: '2027-06' };
   assert.deepEqual(await follow(later), { what: 'due_changed', said: 'Travaux', due: '2027-06' });
-  assert.deepEqual(await follow({ ...later, due_month: '5' }), ['DUE_PAST']);
+  assert.deepEqual(await follow({ ...later, due: '2027-05' }), ['DUE_PAST']);
   assert.deepEqual(await follow({ what: 'due_changed', said: 'Travaux' }), ['DUE_REQUIRED']);
 });
 

@@ -63,7 +63,7 @@ story(
       'Ajoutez un justificatif',
     ])
       assert.ok(refused.text.includes(sentence), sentence);
-    const later = { what: 'due_changed', said: 'Les travaux durent', due_month: '9', due_year: '2027' };
+    const later = { what: 'due_changed', said: 'Les travaux durent', due: '2027-09' };
     const putOff = await postWithFile(office, form, later);
     assert.match(putOff.text, /environ 8 mois après l’échéance initiale/);
     assert.match(putOff.text, /Échéance initiale janvier 2027 Échéance actuelle septembre 2027/);
@@ -72,9 +72,7 @@ story(
     const kept = {
       what: 'kept',
       said: 'Le totem ouvre',
-      happened_day: '26',
-      happened_month: '8',
-      happened_year: '2027',
+      happened: '2027-08-26',
     };
     const photo = new File(['%PDF-1.4\n%%EOF\n'], 'ouverture.pdf', { type: 'application/pdf' });
     const opened = await postWithFile(await world.enter('mandate/essai-lead'), form, kept, photo);

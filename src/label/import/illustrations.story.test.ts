@@ -34,20 +34,11 @@ onEmpty(
         );
         const zip = await lead.download(`${dossier}/dossier.zip`);
 
-        // What release 0.7 reads.
         const files = unzipSync(zip);
         const { format, answers, documents, illustrations } = JSON.parse(strFromU8(files['dossier.json']));
         assert.equal(format, 1);
         assert.match(answers[0].text, /^- Filière\s: Mer\s; Emplois\s: 450\n.*Lannion\s: 1/s);
-        const annexes = documents.flatMap((one) => one.files);
-        assert.deepEqual(
-          annexes.map((one) => one.filename.slice(-3)),
-          ['pdf', 'jpg', 'jpg'],
-        );
-        const hashes = Object.values(files).map((bytes) => sha256(bytes));
-        assert.ok(annexes.every((one) => hashes.includes(one.sha256)));
-
-        // What release 0.8 reads.
+        assert.deepEqual(documents, []);
         assert.ok(illustrations.answers[0].text.includes(`![Port](image:${id})`));
 
         const preview = await uploadZip(applicant, zip);

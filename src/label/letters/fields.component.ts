@@ -54,7 +54,7 @@ export function invitationFields({ suggestions, slugOf }: Directory): FormField<
 
 const promiseNames = { none: w.promiseNone, cash: w.cash, in_kind: w.in_kind, result: w.result };
 
-const promiseDetails = ['promise_wording', 'promise_amount', 'due', 'due_year'];
+const promiseDetails = ['promise_wording', 'promise_amount', 'due'];
 
 const promiseField: FormField<LetterPromise | null> = ask
   .group({

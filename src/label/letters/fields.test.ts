@@ -19,8 +19,7 @@ const promised = {
   promise: 'cash',
   promise_wording: 'Cotisation',
   promise_amount: '1 200,50 €',
-  due_month: '6',
-  due_year: '2027',
+  due: '2027-06',
 };
 
 test('a letter without a promise is published only when asked', async () => {
@@ -61,7 +60,7 @@ test('every fault at once, each at its field', async () => {
     promise: 'PROMISE_KIND_REQUIRED',
     promise_amount: 'AMOUNT_INVALID',
   });
-  assert.deepEqual(await faults({ promise: 'cash', promise_amount: 'beaucoup', due_month: '6' }), {
+  assert.deepEqual(await faults({ promise: 'cash', promise_amount: 'beaucoup', due: '6' }), {
     promise_wording: 'PROMISE_WORDING_REQUIRED',
     promise_amount: 'AMOUNT_INVALID',
     due: 'DUE_INVALID',

@@ -17,7 +17,7 @@ import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { linkPath } from './access.page.ts';
 import { closedLinkPage } from './closed-link.page.tsx';
-import { copyField, copyUrl, toLinkHolder } from './copies/page.ts';
+import { copyUrl, toLinkHolder } from './copies/page.ts';
 import { NeededBy } from './deadline/component.tsx';
 import { letterFields, type TypedLetter } from './fields.component.ts';
 import { fileWords } from './files/messages.ts';
@@ -103,7 +103,6 @@ const letter: DeclaredForm<Writing> = fieldForm({
         ...letterFields(link.candidature.isExternal),
         step: ask.hidden(),
         version: ask.hidden(),
-        copy: copyField,
       })
       .askedIf(stage !== 'preview'),
   form: ({ lang, path }, { link, version, values, stage }) => {
@@ -119,7 +118,7 @@ const letter: DeclaredForm<Writing> = fieldForm({
     const typed = formContent(ask.group(letterFields(link.candidature.isExternal)), { values }, lang).values;
     return {
       ...shared,
-      hidden: { ...asTexts(typed), version: String(version), copy: 'yes' },
+      hidden: { ...asTexts(typed), version: String(version) },
       button: [
         { label: w.sign, name: 'step', value: 'sign' },
         { label: w.edit, name: 'step', value: 'edit', kind: 'secondary' },
@@ -127,7 +126,7 @@ const letter: DeclaredForm<Writing> = fieldForm({
     };
   },
   act: async (visit, writing, { values, once }): Promise<Result<Response, FormRefusal<string>>> => {
-    const { step, version, copy, ...draft } = values;
+    const { step, version, ...draft } = values;
     const typed = { ...writing, values: draft };
     if (step !== 'sign') keepDuringReview(visit);
     if (step === 'edit') return ok(letterFormPage(visit, typed));
@@ -135,7 +134,7 @@ const letter: DeclaredForm<Writing> = fieldForm({
     const input = { draft, basedOn: sentVersion(version), once, lang: visit.lang, isListed: draft.isListed };
     const done = await signLetter(visit.ctx, visit.params['token'] ?? '', {
       ...input,
-      copyUrl: copyUrl(visit, copy === 'yes'),
+      copyUrl: copyUrl(visit),
     });
     if (done.ok) return ok(redirect(visit, visit.path));
     return done.refusals.includes('LINK_GONE') ? ok(await showLetterLink(visit)) : done;

@@ -14,7 +14,7 @@ import {
 } from '../territories/names.rules.ts';
 import { territoryLinkWords as w } from './territories.messages.ts';
 
-/** On the upload's form, ticked. A post without it links nothing by name. */
+/** On the upload's form, ticked. */
 export const linksTerritories: FormField<boolean> = askField.tick(w.link, { hint: w.linkHint });
 
 const another = '+';

@@ -8,19 +8,11 @@ import { ask } from '#kit/fields/ask.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { Autosaved } from '#kit/forms/autosave.ts';
-import { acceptsJson, type DeclaredForm } from '#kit/forms/declare-form.tsx';
-import { json } from '#kit/http/answers.ts';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { Fault } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { savedAnswer } from '../core/saved-answer.page.ts';
 import { scaleOf } from '../model/score-scale.rules.ts';
-import {
-  type GiveReviewRefusal,
-  giveReview,
-  type ReviewSaved,
-  type SaveReviewRefusal,
-  saveReview,
-} from './review.actions.ts';
+import { type GiveReviewRefusal, giveReview, type SaveReviewRefusal, saveReview } from './review.actions.ts';
 import { lineQuestion, type ReviewedFile, reviewProgress } from './review.component.tsx';
 import { reviewRefusals, reviewWords } from './review.messages.ts';
 import { everyLine } from './reviews.queries.ts';
@@ -56,7 +48,6 @@ export function reviewForm(load: (visit: Visit) => Promise<ReviewedFile>): Decla
     load,
     fields: reviewFields,
     refusals: reviewRefusals,
-    refusesInJson: true,
     reloads: true,
     autosave: {
       save: autosave,
@@ -109,12 +100,11 @@ async function send(
   file: ReviewedFile,
   { lines, act, take }: ReviewValues,
 ): Promise<Result<string | Response, Fault>> {
-  const { ctx, viewer, lang } = visit;
+  const { ctx, viewer } = visit;
   const [criteria, { assignmentId }] = [criteriaOf(file), file.review];
   // Choosing what the other window wrote is not sending one's own.
   const sent = lines.filter((line) => line.criterion !== take);
   const saved = await saveReview(ctx, viewer, assignmentId, sent);
-  if (acceptsJson(visit)) return ok(answerProgram(lang, criteria, saved, sent));
   if (!saved.ok) return refuse(...saved.refusals.flatMap(faultsOfSave));
   const { theirs } = saved.value;
   if (theirs.length > 0) return refuse(...faultsOfSave({ code: 'STALE', theirs }));
@@ -133,22 +123,4 @@ function faultOfGiving(refusal: GiveReviewRefusal): Fault {
   const { code } = refusal;
   if (!('criterion' in refusal)) return { field: null, code };
   return { field: `${code === 'SCORE_MISSING' ? 'score' : 'reason'}-${refusal.criterion}`, code };
-}
-
-/** For a program that saves one line and accepts JSON: `{version, savedAt, hour, progress}`, 409 `{theirs}` or 422 `{faults}`. */
-function answerProgram(
-  lang: Lang,
-  criteria: readonly string[],
-  saved: Result<ReviewSaved, SaveReviewRefusal>,
-  [line]: readonly SentLine[],
-): Response {
-  if (saved.ok) {
-    const kept = saved.value.lines.find((one) => one.criterion === line?.criterion);
-    const progress = reviewProgress(lang, criteria, saved.value.lines);
-    return savedAnswer(lang, { version: kept?.version ?? 0, savedAt: kept?.editedAt ?? null, progress });
-  }
-  const [stale] = saved.refusals.flatMap((one) => (one.code === 'STALE' ? one.theirs : []));
-  if (!stale) return json({ faults: saved.refusals.flatMap(faultsOfSave) }, 422);
-  const { score, stance, reason, version } = stale;
-  return json({ theirs: { score, stance, reason, version } }, 409);
 }

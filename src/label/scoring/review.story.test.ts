@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { exampleId } from '#kit/base/ids.ts';
-import { formatHour } from '#kit/dates/instant.ts';
 import { sampleFiles } from '#kit/files/sample-files.ts';
 import { formWords } from '#kit/forms/messages.ts';
 import { assertAbsent, assertNoJuryLeak } from '../../../test/harness/jury-leaks.ts';
@@ -10,7 +9,6 @@ import { sqlOn } from '../../../test/harness/other-file.ts';
 import { attachFile } from '../../../test/harness/piece-steps.ts';
 import { storedRow } from '../../../test/harness/stored.ts';
 import { uploadLetter } from '../../../test/harness/support-steps.ts';
-import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 import { letterWords } from '../letters/messages.ts';
 import { reviewRefusals } from './review.messages.ts';
@@ -24,12 +22,6 @@ const one = async (world: World) => {
 };
 const rowsOf = async (...asked: Parameters<typeof sqlOn>) =>
   (await sqlOn(...asked)) as Record<string, unknown>[];
-const autosave = (who: Visitor, address: string, fields: Record<string, string>) =>
-  who.raw(address, {
-    method: 'POST',
-    headers: { accept: 'application/json', 'content-type': 'application/x-www-form-urlencoded' },
-    body: new URLSearchParams({ act: 'save', ...fields }).toString(),
-  });
 
 story('an expert reads the deposited version beside the grid, with what is looked at', async (world) => {
   const { expert, address } = await one(world);
@@ -99,16 +91,9 @@ story(
   async (world) => {
     const { expert, address } = await one(world);
     const second = (await expert.get(address)).form('Enregistrer').fields;
-    const saved = await autosave(expert, address, {
-      ...{ 'score-C1': '2', 'reason-C1': 'Première fenêtre', 'version-C1': '0' },
-    });
-    assert.equal(saved.status, 200);
-    const answer = (await saved.json()) as { savedAt: string };
-    assert.partialDeepStrictEqual(answer, {
-      version: 1,
-      hour: formatHour(new Date(answer.savedAt), 'fr'),
-      progress: { value: 1 },
-    });
+    (await expert.post(address, { ...second, 'score-C1': '2', 'reason-C1': 'Première fenêtre' })).withStatus(
+      200,
+    );
     const mine = { 'score-C1': '4', 'reason-C1': 'Seconde fenêtre', 'reason-C2': 'Autre ligne' };
     const refused = await expert.post(address, { ...second, ...mine });
     assert.equal(refused.status, 422);
@@ -131,26 +116,6 @@ story(
       revisions.map((row) => row['reason']),
       ['Première fenêtre', 'Seconde fenêtre'],
     );
-  },
-);
-
-story(
-  'the autosave of a line gets JSON: 409 with the other text, 422 off the scale or once given',
-  async (world) => {
-    const { expert, address } = await one(world);
-    const line = { 'score-C1': '2', 'reason-C1': 'Un', 'version-C1': '0' };
-    assert.equal((await autosave(expert, address, line)).status, 200);
-    assert.equal((await autosave(expert, address, line)).status, 200, 'the same save twice is harmless');
-    const stale = await autosave(expert, address, { ...line, 'reason-C1': 'Deux' });
-    assert.equal(stale.status, 409);
-    assert.deepEqual(await stale.json(), {
-      theirs: { score: 40, stance: 'score', reason: 'Un', version: 1 },
-    });
-    assert.equal((await autosave(expert, address, { ...line, 'score-C1': '9' })).status, 422);
-    await expert.post(address, gridOf(await expert.get(address), ['4']));
-    const late = await autosave(expert, address, { ...line, 'version-C1': '2', 'reason-C1': 'Trop tard' });
-    assert.equal(late.status, 422);
-    assert.deepEqual(await late.json(), { faults: [{ field: null, code: 'ALREADY_GIVEN' }] });
   },
 );
 

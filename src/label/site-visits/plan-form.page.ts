@@ -19,7 +19,6 @@ export function planField({ criteria: offered }: CallContent): FormField<PlanDra
       day: ask.day(w.day).codes({ default: 'DAY_REQUIRED' }),
       hour: ask.hour(w.hour, { hint: w.hourHint }).codes({ default: 'HOUR_REQUIRED' }),
       places: withOneLineAtLeast(ask.long(w.places, { hint: w.placesHint, max: 2000 }), 'PLACES_REQUIRED'),
-      // A program may send several keys in one value, between spaces. The action checks them.
       criteria: ask
         .several(w.criteria, offered, ({ key, name }, lang) => ({
           value: key,

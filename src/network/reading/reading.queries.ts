@@ -19,7 +19,6 @@ import { withListedChampions, withoutFictitious } from '../model/totals.rules.ts
 import { summaryParts } from '../summary/parts.queries.ts';
 import { ownSummary } from '../summary/queries.ts';
 import { hostedFiles, type ReadChampions, readChampions, remoteFiles } from './champions.queries.ts';
-import { journalHeadOf, readOlderRelease } from './older-release.queries.ts';
 import {
   attempt,
   checkClaims,
@@ -75,9 +74,6 @@ async function readInstance(
   target: Target,
   reach: Reach,
 ): Promise<Published | 'unchanged'> {
-  const wasOlder = target.publicKey === null && target.version !== null;
-  const head = wasOlder ? await journalHeadOf(client) : null;
-  if (wasOlder && head === target.version) return 'unchanged';
   const summary = await readSummary(client, target, reach).catch((error: unknown) => {
     // Somebody may have edited the directory between two requests.
     if (error instanceof ReadError && error.failure === 'PAGE_ALTERED')
@@ -85,12 +81,7 @@ async function readInstance(
     throw error;
   });
   if (summary) return summary;
-  if (target.publicKey !== null) throw new ReadError('SIGNATURE_MISSING');
-  // Read first: a write during the reading then shows at the next one.
-  const version = head ?? (await journalHeadOf(client));
-  const directory = await readOlderRelease(client);
-  checkClaims(client.url, { url: client.url, example: directory.outline.example }, reach);
-  return { ...directory, publicKey: null, issuer: null, version };
+  throw new ReadError(target.publicKey === null ? 'NOT_TOTEM' : 'SIGNATURE_MISSING');
 }
 
 async function readHosted(ctx: Ctx, target: Target, reach: Reach): Promise<Published | 'unchanged'> {

@@ -33,11 +33,7 @@ onEmpty('a founder applies without a SIRET where the call allows it, and gives i
   assert.equal((await fills(ines, `${call}/inscription`, founder)).status, 422);
 
   (await edit({ allowsFounders: true })).shows(callWords.foundersToo);
-  const { allowsFounders, foundersAsked, _version, ...released } = (await team.get(`${call}/edition`)).form(
-    callWords.save,
-  ).fields;
-  assert.deepEqual([Boolean(allowsFounders), foundersAsked], [true, 'yes']);
-  await team.post(`${call}/edition`, { ...released, places: '2' });
+  await edit({ places: '2' });
   await storedRow(world, 'outreach.call', { places: 2, allows_founders: true });
 
   await fills(ines, `${call}/inscription`, founder);

@@ -35,7 +35,4 @@ onEmpty('a call that gives a place closes at its hour', async (world) => {
   await storedRow(world, 'outreach.call', { closes_at: '14:00' });
   await office.send(asked.form(callWords.save), { pastClosing: true });
   assert.equal((await outbox(world, { to: emailOf(2), body: closingWords.closed })).length, 1);
-  const { closingAsked: _asked, ...earlier } = (await editing()).fields;
-  await office.post(`${call}/edition`, { ...earlier, closesAt: '8h' });
-  await storedRow(world, 'outreach.call', { closes_at: '08:00' });
 });

@@ -88,24 +88,13 @@ interface TypedCall extends NewCall {
   readonly tell: boolean;
 }
 
-/** The box is shown once such a closing was refused. A post without `closingAsked` is not asked. */
+/** The box is shown once such a closing was refused. */
 function pastClosingField(visit: Visit): FormField<boolean> {
-  const box = ask.tick(closingWords.confirmPast, { hint: closingWords.confirmPastHint });
   return ask
-    .group({ closingAsked: ask.hidden(), pastClosing: box.askedIf(wasRefusedWith(visit, 'CLOSING_PASSED')) })
-    .map(({ closingAsked, pastClosing }) => closingAsked === '' || pastClosing);
+    .tick(closingWords.confirmPast, { hint: closingWords.confirmPastHint })
+    .askedIf(wasRefusedWith(visit, 'CLOSING_PASSED'))
+    .named('pastClosing');
 }
-
-/** An empty box is not posted, so only a post with `foundersAsked` says no. */
-const foundersField: FormField<boolean | undefined> = ask
-  .group({
-    foundersAsked: ask.hidden(),
-    allowsFounders: ask.tick(callWords.allowsFounders, { hint: callWords.allowsFoundersHint }),
-  })
-  .map<boolean | undefined>(
-    ({ foundersAsked, allowsFounders }) => (foundersAsked || allowsFounders ? allowsFounders : undefined),
-    (allowsFounders) => ({ foundersAsked: 'yes', allowsFounders: allowsFounders === true }),
-  );
 
 function callFields(visit: Visit, prizes: Prizes, edited?: PlaceCall): FormField<TypedCall> {
   const w = callWords;
@@ -127,7 +116,7 @@ function callFields(visit: Visit, prizes: Prizes, edited?: PlaceCall): FormField
       closesOn: ask.day(w.closesOn, { hint: w.closesHint }),
       closesAt: ask.hour(closingWords.hour, { hint: closingWords.hourHint }).optional(),
       allowsPast: pastClosingField(visit),
-      allowsFounders: foundersField,
+      allowsFounders: ask.tick(callWords.allowsFounders, { hint: callWords.allowsFoundersHint }),
       text: ask.said(w.text, { hint: w.textHint, lines: 8, markdown: true, max: 20_000 }),
     })
     .check(
@@ -252,7 +241,6 @@ export const editCallForm: ActScreens = fieldScreens({
     title: callWords.edit[lang],
     ...(call.state === 'published' && { lead: callWords.editLead[lang] }),
     crumbs: callCrumbs(lang, call),
-    hidden: { closingAsked: 'yes', foundersAsked: 'yes' },
     saved: { ...call, reward: call },
     values: { tell: true },
     button: callWords.save[lang],

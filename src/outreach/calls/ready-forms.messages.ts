@@ -107,7 +107,7 @@ const cardQuestions: readonly Omit<QuestionItem, 'key' | 'kind' | 'required'>[] 
   },
 ];
 
-/** For a mission: what a delegate's card shows. All are optional, so that a post without them is still accepted. */
+/** For a mission: what a delegate's card shows. All are optional. */
 export function withCardQuestions(questionnaire: Questionnaire): Questionnaire {
   const lastKey = questionnaire.lastKey + 1;
   const items = questionnaire.items.toSpliced(1, 0, {

@@ -11,7 +11,7 @@ import { delegatesOf, type Mission, type MissionPlan, mayStillRun } from '../cor
 import { newsWords } from './news.messages.ts';
 import { readAudience, readRecipients } from './recipients.queries.ts';
 
-/** The field `tell`. A page ticks it with `values`, so a post without it mails nobody. */
+/** The box `tell`, which a page ticks with `values`. */
 export function tellField({ site }: Visit, label: Said, isAsked: boolean, hint?: string): FormField<boolean> {
   const canMail = site.mail !== 'none';
   return ask

@@ -21,32 +21,27 @@ import type { AccessAnswers, MergeNewcomer } from '../duplicates/access.rules.ts
 import type { SettleAccess } from '../duplicates/actions.ts';
 import { readUnreviewedAccess } from './merge.queries.ts';
 
-async function noteRoles(
+async function noteEndedRoles(
   tx: Tx,
   { mergeId, at }: { readonly mergeId: string; readonly at: Date },
   { email, from }: MergeNewcomer,
-  state: 'ended' | 'to_review',
 ): Promise<void> {
   await sql`insert into register.merge_access (merge_id, mandate_id, state)
-    select ${mergeId}::uuid, m.id, ${state} from people.mandate as m join people.person as p on p.id = m.person_id
+    select ${mergeId}::uuid, m.id, 'ended' from people.mandate as m join people.person as p on p.id = m.person_id
     where p.email = ${email} and m.organisation_id = any(${from.ids}::uuid[])
       and (m.ends_on is null or m.ends_on > ${civilDay(at)}::date)`.execute(tx);
 }
 
-/** A post that answers nothing keeps everybody, as it did in earlier releases, and leaves the team a task. */
 export function settleMergeAccess({ ctx, site }: Visit, answers: AccessAnswers): SettleAccess {
   return async (tx, { id: mergeId, survivorId, newcomers }) => {
     if (newcomers.length === 0) return;
     const at = ctx.now();
     const company = found((await companiesById({ db: tx }, [survivorId]))[0]);
     await lockCompany(tx, company);
-    const wasAsked = answers.size > 0;
-    const removed = newcomers.filter(
-      (one) => wasAsked && (answers.get(one.field) ?? one.proposed) !== 'keep',
-    );
+    const removed = newcomers.filter((one) => (answers.get(one.field) ?? one.proposed) !== 'keep');
     for (const person of removed) {
       const { email, from, to, isRequester } = person;
-      await noteRoles(tx, { mergeId, at }, person, 'ended');
+      await noteEndedRoles(tx, { mergeId, at }, person);
       await endRolesIn(tx, email, from.ids, at);
       if (!isRequester || to.people.some((one) => one.email === email)) continue;
       const { rows } =
@@ -56,8 +51,6 @@ export function settleMergeAccess({ ctx, site }: Visit, answers: AccessAnswers):
       await endAddresses(tx, rows, { at, data: ctx.data });
     }
     const kept = newcomers.filter((one) => !removed.includes(one));
-    for (const person of kept.filter((one) => !wasAsked && one.proposed === 'remove'))
-      await noteRoles(tx, { mergeId, at }, person, 'to_review');
     const withdrawn = removed.flatMap((one) => one.from.ids);
     await sql`update people.organisation set published_groups = null where id = any(${withdrawn}::uuid[])`.execute(
       tx,

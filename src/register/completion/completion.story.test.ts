@@ -19,7 +19,6 @@ onPeople('an open form does not replace what a colleague has filled in since', a
   assert.match(await profile(), /Des capteurs/);
   assert.match(await profile(), /premier\.example/);
 
-  // A post of release 0.9.
-  await lead.post(path, typed);
-  assert.match(await profile(), /second\.example/);
+  (await lead.post(path, typed)).withStatus(409);
+  assert.match(await profile(), /premier\.example/);
 });

@@ -101,12 +101,10 @@ function organisationField(one: Organisation, year: number, lang: Lang): FormFie
   const noLongerAsked = (['summary', 'english', 'website', 'headcount', 'address'] as const).filter(
     (key) => fields[key].parts.questions(key, lang).length === 0,
   );
-  // A post of release 0.9 has no `fillsGaps`, and replaces what is stored.
   return ask
-    .group({ ...ask.section(name, fields, { kind: 'group' }), fillsGaps: ask.hidden() })
+    .group(ask.section(name, fields, { kind: 'group' }))
     .check(
       (typed) =>
-        typed.fillsGaps !== '' &&
         noLongerAsked.some((key) => typed[key] !== null) && {
           field: null,
           code: 'FILLED_MEANWHILE',
@@ -148,7 +146,6 @@ export const completionForm: ActScreens = fieldScreens({
         ? null
         : w.nothingMissing,
       texts: { saved: Object.fromEntries(outdated.map((one) => [`summary_en-${one.slug}`, one.english])) },
-      hidden: { fillsGaps: 'yes' },
       button: w.save,
     };
   },

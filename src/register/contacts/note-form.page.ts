@@ -88,7 +88,7 @@ export function noteFields(_: Visit, { note, contacts, team }: NoteOnActor): For
       { kind: 'group', folded: 'always' },
     ),
   });
-  // The note's own page and the panel were released with different buttons.
+  // The note's own page and the panel have different buttons.
   return ask.group({
     note: fields.onlyIf((answer) => !note || (answer('act') !== 'delete' && answer('delete') !== 'yes')),
   });

@@ -3,13 +3,7 @@ import { readFileSync } from 'node:fs';
 import { sql } from 'kysely';
 import { listedNames, saveForm } from '../../../test/harness/actor-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
-import {
-  decideAll,
-  decide as decideItem,
-  openId,
-  openItem,
-  undo,
-} from '../../../test/harness/inbox-steps.ts';
+import { decideAll, decide as decideItem, openItem, undo } from '../../../test/harness/inbox-steps.ts';
 import { mergeProfiles } from '../../../test/harness/merge-steps.ts';
 import {
   clientOf,
@@ -26,12 +20,11 @@ import { runTask } from '../../../test/harness/scheduler.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onPeople, type World, worldOn } from '../../../test/harness/world.ts';
-import { inboxRefusals, originTasks } from '../inbox/messages.ts';
+import { inboxRefusals, inboxWords, originTasks } from '../inbox/messages.ts';
 import { activityName } from './activities.rules.ts';
-import { companyKey, findingsPath as path } from './finding.rules.ts';
+import { companyKey, findingsInInbox, findingsPath as path } from './finding.rules.ts';
 import { advanceDiscovery } from './job.actions.ts';
 import {
-  discoveryWords,
   failureWords,
   fileWords,
   findingWords,
@@ -140,7 +133,7 @@ onPeople(
 
     await run('2026-11-23T09:00:00Z');
     assert.match(server.calls[0]?.path ?? '', /epci=200040715.*minimal=true/);
-    const { text } = await lead.get(path);
+    const { text } = await lead.get(findingsInInbox);
     for (const said of [
       failureWords.BUSY.fr,
       failureWords.UNREACHABLE.fr,
@@ -240,7 +233,7 @@ onPeople(
     // The companies are recoded, but the service still accepts only the old codes.
     const units = [...searchedUnits(10, '71.12Y'), ...searchedUnits(60, '62.10Y').slice(10)];
     assert.deepEqual(await run('2027-01-01', { units, accepts: nafRev2Codes }), [58, 60]);
-    (await lead.get(path)).shows(
+    (await lead.get(findingsInInbox)).shows(
       searchWords.incomplete,
       filled(missingWords.kept, 60),
       findingWords.missing,
@@ -248,15 +241,15 @@ onPeople(
       filled(nafWords.unknown, '99.99Z'),
     );
     assert.deepEqual(await run('2027-01-09', { units, accepts: /^$/ }), [58, 60]);
-    (await lead.get(path)).shows(failureWords.checkCodes);
+    (await lead.get(findingsInInbox)).shows(failureWords.checkCodes);
     assert.deepEqual(await run('2027-01-10', { units, accepts: naf2025Codes }), [58, 0]);
-    (await lead.get(path)).shows(searchWords.upToDate);
+    (await lead.get(findingsInInbox)).shows(searchWords.upToDate);
 
     // Narrower criteria remove their companies without a warning.
     await save({ others: '71.12B', wider: '' });
     assert.deepEqual((await readSettings(world.ctx)).criteria.wider, { '71.12Y': false });
     assert.deepEqual(await run('2027-01-11', service), [48, 0]);
-    (await lead.get(path)).lacks(nafWords.review);
+    (await lead.get(findingsInInbox)).lacks(nafWords.review);
 
     const fewer = { ...service, units: units.slice(0, 20) };
     assert.deepEqual(await run('2027-01-19', fewer), [48, 40]);
@@ -324,13 +317,11 @@ onPeople(
     assert.ok(String(await send(file)).includes(fileWords.done.fr(2, 1, 1)));
     const page = await openItem(lead, 'donnees-ouvertes');
     const stale = await lead.get('/territoire/a-traiter/selection?selection=tout');
-    const released = await lead.post(path, { proposal: openId(page), act: 'dismiss' });
+    const dismissed = await decideItem(lead, page, 'refuse');
     assert.deepEqual(await waiting(world, 'turnover'), []);
-    await lead.post(`${path}/annulation`, { decision: /decision=([\w-]+)/.exec(released.path)?.[1] ?? '' });
+    await lead.send(dismissed.form(inboxWords.undo));
     assert.equal((await waiting(world, 'turnover')).length, 1);
-    await lead.send(
-      (await lead.get(`${path}/selection/decision?selection=tout`)).form(discoveryWords.dismiss),
-    );
+    await decideItem(lead, await openItem(lead, 'donnees-ouvertes'), 'refuse');
     (await decideItem(lead, stale, 'accept')).shows(inboxRefusals.SELECTION_CHANGED);
     assert.ok(String(await send(file)).includes(fileWords.done.fr(2, 0, 1)));
     await decideItem(lead, await openItem(lead, 'donnees-ouvertes', 'vue=de-cote'), 'accept');

@@ -4,6 +4,7 @@ import type { Size } from './criteria.rules.ts';
 import { judgmentKind } from './notices.rules.ts';
 
 export const findingsPath = '/territoire/propositions';
+export const findingsInInbox = '/territoire/a-traiter?origine=donnees-ouvertes';
 
 export type Service = 'companies' | 'ratios' | 'bodacc';
 

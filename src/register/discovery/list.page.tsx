@@ -1,19 +1,13 @@
-// The export of the proposals, the released forms that decide them, and how the search stands.
+// The export of the proposals, and how the search stands.
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { type ActScreens, actScreens, type Sent } from '#kit/forms/act-screens.tsx';
-import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import type { List } from '#kit/lists/list.ts';
-import { selectedRows, withSelection } from '#kit/lists/rows.ts';
-import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice, type NoticeProps } from '#kit/ui/notice.tsx';
 import type { OnlineRegister } from '#sirene/public.ts';
-import { kinds } from '../core/vocabulary.rules.ts';
 import { actingOf } from '../table/change.actions.ts';
 import { sizes } from './criteria.rules.ts';
-import { decideProposals, undoDecision, versionOf } from './decisions.actions.ts';
 import { findingExportNames } from './export-names.rules.ts';
 import { findingKinds, findingsPath, kindOf, type Proposal, sourceOfFinding } from './finding.rules.ts';
 import {
@@ -21,7 +15,6 @@ import {
   discoveryWords,
   fileWords,
   kindWords,
-  refusals,
   searchWords,
   sizeWords,
 } from './messages.ts';
@@ -97,86 +90,6 @@ export async function findingList(visit: Visit): Promise<List<Proposal>> {
   const rows = (await readProposals(visit.ctx)).filter((row) => row.state === stateShown(visit));
   return listOfFindings(visit, rows);
 }
-
-function decide(
-  visit: Visit,
-  rows: readonly Proposal[],
-  { form, once }: Sent,
-): ReturnType<typeof decideProposals> {
-  return decideProposals(visit, {
-    state: form.text('act') === 'dismiss' ? 'dismissed' : 'accepted',
-    ids: new Set(rows.map((row) => row.id)),
-    seen: form.text('seen') || versionOf(rows),
-    kind: form.text('kind') === 'startup' ? 'startup' : 'sme',
-    lang: visit.lang,
-    once,
-  });
-}
-
-function afterDecision(done: { readonly id: string; readonly skippedIds: readonly string[] }): string {
-  return `${findingsPath}?decision=${done.id}${done.skippedIds.length > 0 ? '&doublons' : ''}`;
-}
-
-/** POST /territoire/propositions */
-export const rowForm: DeclaredForm<readonly Proposal[]> = declareForm({
-  load: async (visit: Visit): Promise<readonly Proposal[]> => {
-    actingOf(visit);
-    const id = (await visit.form()).text('proposal');
-    return (await readProposals(visit.ctx)).filter((row) => row.id === id);
-  },
-  form: ({ path }) => ({ path, button: [] }),
-  act: decide,
-  refusals,
-  next: afterDecision,
-  back: () => findingsPath,
-});
-
-/** /territoire/propositions/selection/decision, a released form. The team's pages use the inbox. */
-export const selectionForm: ActScreens = actScreens({
-  load: async (request: Visit) => {
-    const visit = await withSelection(request);
-    return { rows: await selectedRows(visit, await findingList(visit)), query: visit.url.search };
-  },
-  page: ({ lang }, { rows, query }) => {
-    const w = inLang(discoveryWords, lang);
-    const choices = choicesOf(inLang(kinds, lang), ['sme', 'startup']);
-    return {
-      title: w.decide,
-      lead: w.decideLead,
-      crumbs: [{ path: findingsPath, label: w.title }],
-      closed: rows.length === 0 ? refusals.NOTHING_TO_DECIDE[lang] : null,
-      before: rows.length > 0 && (
-        <DataTable
-          caption={w.count(rows.length)}
-          rows={[...Map.groupBy(rows, (row) => kindOf(row.finding))]}
-          columns={[
-            { head: w.kind, cell: ([kind]) => kindWords[kind][lang] },
-            { head: w.title, num: true, cell: ([, some]) => some.length },
-          ]}
-        />
-      ),
-      hidden: { list: query, seen: versionOf(rows) },
-      questions: rows.some((row) => row.finding.kind === 'company')
-        ? [{ kind: 'radio', name: 'kind', label: w.newKind, hint: w.newKindHint, choices }]
-        : [],
-      values: { kind: 'sme' },
-      button: [{ label: w.accept }, { label: w.dismiss, kind: 'secondary', name: 'act', value: 'dismiss' }],
-    };
-  },
-  act: (visit, { rows }, sent) => decide(visit, rows, sent),
-  refusals,
-  reloads: true,
-  next: afterDecision,
-});
-
-/** POST /territoire/propositions/annulation */
-export const undoForm: DeclaredForm<string> = declareForm({
-  load: async (visit: Visit) => (await visit.form()).text('decision'),
-  form: ({ path }) => ({ path, button: [] }),
-  act: (visit, decision) => undoDecision(visit, decision),
-  refusals,
-  back: () => `${findingsPath}?annule`,
-});
 
 function noticeOf({ url: { searchParams: query }, lang }: Visit): NoticeProps | null {
   if (query.has('enregistre')) return { kind: 'success', text: searchWords.saved[lang] };

@@ -5,7 +5,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import type { OnlineRegister } from '#sirene/public.ts';
 import { type ActivityCriteria, unansweredCodes, unknownCodes } from './activities.rules.ts';
-import { findingsPath } from './finding.rules.ts';
+import { findingsInInbox, findingsPath } from './finding.rules.ts';
 import { failureWords, missingWords, nafWords, searchWords, stepWords } from './messages.ts';
 import type { StepState } from './queries.ts';
 import { stepServices } from './steps.rules.ts';
@@ -66,7 +66,7 @@ export function SearchProgress({ visit: { lang, href, ctx }, online, steps, miss
     <Notice kind={hasFailed ? 'warning' : 'info'} title={hasFailed ? w.incomplete : w.running}>
       {lines}
       <p class="row">
-        <a href={href(findingsPath)}>{w.refresh}</a>
+        <a href={href(findingsInInbox)}>{w.refresh}</a>
         {missing > 0 && <a href={href(`${findingsPath}/reglages`)}>{missingWords.review[lang]}</a>}
       </p>
     </Notice>

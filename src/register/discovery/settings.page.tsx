@@ -19,7 +19,7 @@ import {
   widerCodes,
 } from './activities.rules.ts';
 import { type Criteria, sizes } from './criteria.rules.ts';
-import { findingsPath } from './finding.rules.ts';
+import { findingsInInbox } from './finding.rules.ts';
 import { importFindings, saveSettings } from './job.actions.ts';
 import {
   discoveryWords,
@@ -151,7 +151,7 @@ export function settingsForm(online: OnlineRegister | null): ActScreens {
       return {
         title: w.title,
         lead: w.lead,
-        crumbs: [{ path: findingsPath, label: discoveryWords.title[lang] }],
+        crumbs: [{ path: findingsInInbox, label: discoveryWords.title[lang] }],
         before: !hasPerimeter && (
           <Notice
             kind="warning"
@@ -191,7 +191,7 @@ export function settingsForm(online: OnlineRegister | null): ActScreens {
         : criteria;
     },
     refusals,
-    next: () => `${findingsPath}?enregistre`,
+    next: () => `${findingsInInbox}&enregistre`,
   });
 }
 
@@ -203,7 +203,7 @@ export const fileForm: ActScreens = actScreens({
     return {
       title: w.title,
       lead: w.lead,
-      crumbs: [{ path: findingsPath, label: discoveryWords.title[lang] }],
+      crumbs: [{ path: findingsInInbox, label: discoveryWords.title[lang] }],
       questions: [{ kind: 'files', name: 'files', label: w.file, hint: w.hint, accept: '.csv,.json,.jsonl' }],
       button: w.send,
     };
@@ -215,5 +215,5 @@ export const fileForm: ActScreens = actScreens({
       : refuse('NO_FILE' as const),
   refusals,
   faultFields: { NO_FILE: 'files', FILE_UNKNOWN: 'files', FILE_DAMAGED: 'files' },
-  next: ({ records, added, unreadable }) => `${findingsPath}?import=${records}-${added}-${unreadable}`,
+  next: ({ records, added, unreadable }) => `${findingsInInbox}&import=${records}-${added}-${unreadable}`,
 });

@@ -30,7 +30,7 @@ export interface MergeNewcomer extends ProfilePerson {
   readonly proposed: 'keep' | 'remove';
 }
 
-/** By field. Empty for a post of an earlier release. */
+/** By field. A person without an answer gets what the form proposes. */
 export type AccessAnswers = ReadonlyMap<string, 'keep' | 'remove'>;
 
 function hasManager({ people }: MergingProfile): boolean {

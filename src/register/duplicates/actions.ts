@@ -92,6 +92,7 @@ export type MergeRefusal =
   | 'SURVIVOR_WITHDRAWN'
   | 'ABSORBED_WITHDRAWN'
   | 'VISIBILITY_DIFFERS'
+  | { readonly field: 'sameCompany'; readonly code: 'TWO_SIRENS' }
   | 'MERGED_MEANWHILE'
   | 'PROFILES_MOVED';
 
@@ -106,7 +107,7 @@ export interface GivenMerge {
   readonly survivor: string;
   /** The slug of the one that is read in the other from then on. */
   readonly absorbed: string;
-  /** Somebody said so of two SIRENs. Otherwise what the absorbed one earned does not follow. */
+  /** Somebody said so of two SIRENs, which are not merged otherwise. */
   readonly isSameCompany?: boolean;
   /** The fingerprint of both as the person read them. */
   readonly read: string;
@@ -141,12 +142,10 @@ export async function mergeActors(
       if ((await profilesPrint(tx, [survivor.id, absorbed.id])) !== given.read)
         return refuse('PROFILES_MOVED');
       const kind = mergeKind(survivor, absorbed, given.isSameCompany ?? false);
+      if (kind === 'purchase') return refuse({ field: 'sameCompany', code: 'TWO_SIRENS' });
       const row = { id: newId(at), absorbed_id: absorbed.id, survivor_id: survivor.id, kind };
       const ids = { survivor: survivor.id, absorbed: absorbed.id };
-      const newcomers =
-        kind === 'purchase'
-          ? []
-          : await readMergeNewcomers({ ...ctx, db: tx }, [given.survivor, given.absorbed]);
+      const newcomers = await readMergeNewcomers({ ...ctx, db: tx }, [given.survivor, given.absorbed]);
       await mergeStrictly({ db: tx, territory: ctx.territory, acting, at }, ids, async () => {
         await tx
           .withTables<MergeTables>()

@@ -17,7 +17,7 @@ import { type AccessAnswers, accessAnswers } from './access.rules.ts';
 import { decidePair, mergeActors, type SettleAccess } from './actions.ts';
 import { doublesPath } from './list.page.tsx';
 import { mergeActWords, mergeRefusals, purchaseWords } from './merge.messages.ts';
-import type { PairTold } from './pairs.queries.ts';
+import { type PairTold, tellPair } from './pairs.queries.ts';
 import { recordPurchase } from './purchase.actions.ts';
 
 export function slugsOf({ params }: Visit): readonly [string, string] {
@@ -41,7 +41,7 @@ interface Seen {
 }
 
 interface MergeSeen extends Seen {
-  /** The page asks whether two SIRENs are one company. A post of an earlier release merges without saying. */
+  /** The profiles have two SIRENs, so the form asks whether they are one company. */
   readonly asksSirens: boolean;
   readonly newcomers: readonly MergeNewcomer[];
 }
@@ -52,27 +52,29 @@ export type MergeForm = DeclaredForm<MergeSeen>;
 /** Each button names the profile to keep. */
 export const mergeFormWith = (accessAsSent: AccessAsSent): MergeForm =>
   fieldForm({
-    load: async (visit): Promise<MergeSeen> => ({
-      read: await hiddenField(visit, 'read'),
-      asksSirens: (await hiddenField(visit, 'sirens')) === 'asked',
-      newcomers: await readMergeNewcomers(visit.ctx, slugsOf(visit)),
-    }),
+    load: async (visit): Promise<MergeSeen> => {
+      const [a, b] = (await tellPair(visit.ctx, slugsOf(visit)))?.sides ?? [];
+      return {
+        read: await hiddenField(visit, 'read'),
+        asksSirens: Boolean(a && b && hasTwoSirens(a.profile.actor, b.profile.actor)),
+        newcomers: await readMergeNewcomers(visit.ctx, slugsOf(visit)),
+      };
+    },
     fields: ({ lang }, { asksSirens, newcomers }) => ({
       access: newcomersField(newcomers, lang),
       keep: ask.hidden(),
       sameCompany: ask
         .tick(purchaseWords.sameCompany, { hint: purchaseWords.sameCompanyHint })
-        .check((isTicked) => asksSirens && !isTicked && 'TWO_SIRENS')
         .askedIf(asksSirens),
     }),
     mails: (_, { newcomers }) =>
       newcomers.some(({ role, to }) => role && to.people.length > 0)
         ? { to: mergeAccessWords.managers, when: mailConditions.accessGiven }
         : null,
-    form: (visit, { read, asksSirens, newcomers }) => ({
+    form: (visit, { read, newcomers }) => ({
       values: { access: newcomers.map((one) => one.proposed) },
       path: `${pathOf(visit)}/fusion`,
-      hidden: { read, ...(asksSirens && { sirens: 'asked' }) },
+      hidden: { read },
       intro: mergeActWords.mergeHint[visit.lang],
       button: [],
     }),

@@ -28,11 +28,14 @@ story(
   'two that are two are not proposed again, until one of them changes; it is taken back, or left for later',
   async (world) => {
     const { lead } = await withDouble(world);
-    const before = await lead.get('/acteurs/doublons');
+    const before = await lead.get('/territoire/a-traiter?origine=doublons');
     const said = await lead.submit(await lead.get(path), 'Ce sont deux organisations différentes');
     assert.match(said.text, /que ce sont deux organisations/);
-    assert.equal(itemKeys(await lead.get('/acteurs/doublons')).length, itemKeys(before).length - 1);
-    const aside = async () => itemKeys(await lead.get('/acteurs/doublons?voir=distinctes'));
+    assert.equal(
+      itemKeys(await lead.get('/territoire/a-traiter?origine=doublons')).length,
+      itemKeys(before).length - 1,
+    );
+    const aside = async () => itemKeys(await lead.get('/territoire/a-traiter?origine=doublons&vue=de-cote'));
     assert.deepEqual(await aside(), ['doublons.minalogic.minalogic-partenaires']);
     const pair = await lead.get(path);
     assert.match(pair.text, /L’équipe a indiqué le 24 novembre 2026 que ce sont deux organisations/);
@@ -45,7 +48,7 @@ story(
     const other = 'Nom;Autres noms\nMinalogic Partenaires;Minalogic\n';
     await confirmImport(lead, await judgeList(lead, other, { source: { title: 'Autre liste' } }));
     assert.match(
-      (await lead.get('/acteurs/doublons')).text,
+      (await lead.get('/territoire/a-traiter?origine=doublons')).text,
       /Minalogic et Minalogic Partenaires/,
       'it changed: proposed again',
     );
@@ -57,7 +60,7 @@ story('no double, and the page teaches what it is for', async (world) => {
   const empty = await decideAll(lead, 'origine=doublons', 'refuse');
   assert.deepEqual(itemKeys(empty), []);
   assert.match(empty.text, /Organisations comparées \(.*\) : 159/);
-  assert.match((await lead.get('/en/acteurs/doublons')).text, /compared \(.*\): 159/);
+  assert.match((await lead.get('/en/territoire/a-traiter?origine=doublons')).text, /compared \(.*\): 159/);
 });
 
 story('what cannot be merged is refused by name, and nothing is done', async (world) => {
@@ -252,7 +255,7 @@ story('somebody looks for the other profile from one of them; nobody else decide
   const stranger = await world.enter('mandate/programme-office');
   const form = chosen.form('Fusionner en gardant « Kalray »');
   for (const address of [
-    '/acteurs/doublons',
+    '/territoire/a-traiter?origine=doublons',
     path,
     '/acteurs/corolle/fusion',
     '/acteurs/corolle/separation',

@@ -73,7 +73,10 @@ story(
     const found = await world.visitor().get('/acteurs?q=minalogic+partenaires');
     assert.match(found.text, /Aller aux résultats \(1\)/);
     assert.equal(found.root.querySelectorAll('a[href="/acteurs/minalogic"]').length, 1);
-    assert.equal((await lead.get('/acteurs/doublons')).text.includes('Minalogic Partenaires'), false);
+    assert.equal(
+      (await lead.get('/territoire/a-traiter?origine=doublons')).text.includes('Minalogic Partenaires'),
+      false,
+    );
     const around = await world.visitor().get('/acteurs/graphe?annee=toutes&autour=minalogic-partenaires');
     assert.match(around.text, /Liens de Minalogic/);
   },

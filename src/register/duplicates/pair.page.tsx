@@ -199,7 +199,10 @@ async function draw(visit: Visit, warnings: MergeWarnings, mergeForm: MergeForm)
   const { lang } = visit;
   const w = inLang(mergeWords, lang);
   const pair = await tellPair(visit.ctx, slugsOf(visit));
-  const crumbs = [...directoryCrumbs(visit.lang), { path: doublesPath, label: w.title }];
+  const crumbs = [
+    ...directoryCrumbs(visit.lang),
+    { path: '/territoire/a-traiter?origine=doublons', label: w.title },
+  ];
   // Refused because one of them has gone: there is nothing to compare any more, and the reason is still told.
   if (pair === null && hasRefusedForm(visit))
     return page(visit, { title: w.pairTitle, heading: {}, crumbs, body: null });

@@ -1,5 +1,9 @@
 import assert from 'node:assert/strict';
+import { sql } from 'kysely';
 import { findCohort } from '#champions/public.ts';
+import { record } from '#journal/record.ts';
+import { exampleId } from '#kit/base/ids.ts';
+import { ok } from '#kit/base/result.ts';
 import { issueCredentials } from '#proof/credentials/actions.ts';
 import { statusBits } from '#proof/credentials/queries.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
@@ -13,6 +17,7 @@ import { sqlOn } from '../../../test/harness/other-file.ts';
 import { lastEntry, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
+import { showValues } from '../actors/values.actions.ts';
 import { purchaseText } from '../need-data/purchase.rules.ts';
 import { mergeActWords, mergeRefusals, purchaseWords } from './merge.messages.ts';
 import { restoreKeptValues } from './upgrade.actions.ts';
@@ -96,7 +101,7 @@ onPeople('the inbox asks about two SIRENs, for one item and for a selection', as
     [field]: 'purchase.brassik-2',
   });
   assert.deepEqual(await subsidiaries(world), ['brassik < brassik-2']);
-  assert.deepEqual(itemKeys(await lead.get('/acteurs/doublons')), []);
+  assert.deepEqual(itemKeys(await lead.get('/territoire/a-traiter?origine=doublons')), []);
   await undo(lead, bought);
   assert.deepEqual(await subsidiaries(world), []);
 
@@ -107,11 +112,26 @@ onPeople('the inbox asks about two SIRENs, for one item and for a selection', as
   await undo(lead, await decideAll(lead, 'origine=doublons', 'accept', { [field]: 'same.brassik' }));
 
   const { action, fields } = (await openItem(lead, 'doublons')).form('Accepter');
-  const { [field]: _, ...released } = fields;
-  await lead.post(action, released);
+  const { [field]: _, ...unanswered } = fields;
+  (await lead.post(action, unanswered)).withStatus(422);
   const kinds = await sqlOn(world, 'select kind from register.merge order by rank');
-  assert.deepEqual(kinds, [{ kind: 'same_company' }, { kind: 'purchase' }]);
+  assert.deepEqual(kinds, [{ kind: 'same_company' }]);
 });
+
+async function storePurchaseMerge(world: World): Promise<void> {
+  const [survivor, absorbed] = await Promise.all(
+    ['brassik', 'brassik-labs'].map(
+      async (slug) => (await storedRow(world, 'register.actor', { slug }))['id'],
+    ),
+  );
+  await record(world.ctx, { event: 'actors.merged', subject: `register/actor/${survivor}` }, async (tx) => {
+    await sql`insert into register.merge (id, absorbed_id, survivor_id, kind, at, mandate_id)
+      values (gen_random_uuid(), ${absorbed}, ${survivor}, 'purchase', ${world.ctx.now()},
+        ${exampleId('mandate/territory-lead')})`.execute(tx);
+    await showValues(tx, [String(survivor)]);
+    return ok(null);
+  });
+}
 
 onPeople(
   'a merge gives the buyer neither the SIREN, the place nor the credential, unless it is one company',
@@ -123,8 +143,14 @@ onPeople(
     await inviteCompany(world, lead, 'Brassik Labs', { closed: 'include' });
     const { visitor: founder } = await followSignInLink(world, email);
     const { action, fields } = (await lead.get(pair)).form(keepBuyer);
-    const { sirens: _, ...released } = fields;
-    (await lead.post(action, released)).shows(filled(purchaseWords.notFollowed, 'Brassik Labs'));
+    assert.deepEqual((await lead.post(action, fields)).refusals(mergeRefusals), {
+      sameCompany: 'TWO_SIRENS',
+    });
+    // As release 0.10 stored a merge that nobody had confirmed.
+    await storePurchaseMerge(world);
+    (await lead.get('/acteurs/brassik?de=brassik-labs')).shows(
+      filled(purchaseWords.notFollowed, 'Brassik Labs'),
+    );
     assert.partialDeepStrictEqual(await buyerRow(world), ownIdentity);
     assert.equal((await founder.get('/mon-entreprise/equipe')).status, 404);
     assert.deepEqual((await findCohort(world.ctx, 'promo'))?.members, []);

@@ -11,6 +11,7 @@ import { abroadKeys } from '../core/country.rules.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { addressedActor, cacheKey, type Reader } from '../core/territory.queries.ts';
 import { visibilityKey } from '../core/visibility.rules.ts';
+import { withChange } from '../fields/change.rules.ts';
 import { fieldText } from '../model/subdomain.rules.ts';
 import { givenSource } from '../sources/form.page.ts';
 import { sourceQuestions } from '../sources/questions.page.ts';
@@ -18,7 +19,6 @@ import { type SaveActorCode, type SavedActor, saveActor } from './actions.ts';
 import { editRefusals, editWords } from './messages.ts';
 import { type EditableActor, editableActor } from './queries.ts';
 import { actorFormChanges, actorFormValues, domainBox, isWrittenByField } from './rules.ts';
-import { afterChange, offerUndo } from './undo-offer.page.ts';
 
 /** Saving checks the actor again under its lock, so it need not repeat the read that drew the form. */
 const lastEditable = cached<Reader, [slug: string | null], EditableActor | null>({
@@ -55,9 +55,7 @@ const pageOf = memoize((actor: EditableActor, lang: Lang): ActPage => {
     questions: [...factQuestions(actor, lang), sourceQuestions(lang), ...(profile ? [] : [distinct])],
     ...(profile ? { saved: values } : { values }),
     hidden: {
-      ...offerUndo,
       version: actor.version,
-      ...(!profile && { asksDoubts: 'yes' }),
       ...(ticked.length > 0 && { ticked: ticked.join(' ') }),
     },
     button: w.save,
@@ -79,7 +77,7 @@ export const actorForm: ActScreens = actScreens<EditableActor, SaveActorCode, Sa
       once,
     }),
   refusals: editRefusals,
-  next: ({ slug, changeId }, visit) => afterChange(visit, `/acteurs/${slug}`, changeId),
+  next: ({ slug, changeId }) => withChange(`/acteurs/${slug}`, changeId),
 });
 
 /** A shipped field that is not named here is asked under « Autres informations ». */

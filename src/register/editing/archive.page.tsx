@@ -13,11 +13,11 @@ import { page } from '#kit/ui/page.tsx';
 import { actorFieldNames } from '../actors/fields.messages.ts';
 import { profilesNow } from '../actors/lookup.queries.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
+import { withChange } from '../fields/change.rules.ts';
 import { setArchived } from './actions.ts';
 import { archiveExportNames } from './export-names.rules.ts';
 import { editWords } from './messages.ts';
 import { type ArchivedActor, archivedActors } from './queries.ts';
-import { afterChange, offerUndo } from './undo-offer.page.ts';
 
 /** /acteurs/:slug/archiver */
 export const archiveForm: ActScreens = actScreens({
@@ -38,7 +38,6 @@ export const archiveForm: ActScreens = actScreens({
           <bdi>{name}</bdi>
         </h2>
       ),
-      hidden: offerUndo,
       closed: state === 'listed' ? null : w.notListed,
       questions: [{ kind: 'long', name: 'reason', label: w.reason, hint: w.reasonHint, optional: true }],
     };
@@ -49,7 +48,7 @@ export const archiveForm: ActScreens = actScreens({
     return reason.ok ? setArchived(ctx, viewer, slug, reason.value) : reason;
   },
   refusals: {},
-  next: ({ changeId }, visit) => afterChange(visit, '/territoire/archives', changeId),
+  next: ({ changeId }) => withChange('/territoire/archives', changeId),
 });
 
 /** POST /acteurs/:slug/restaurer. The profile then shows the outcome. */
@@ -60,12 +59,11 @@ export const restoration: DeclaredForm<{ readonly slug: string }> = declareForm(
   },
   form: ({ lang }, { slug }) => ({
     path: `/acteurs/${slug}/restaurer`,
-    hidden: offerUndo,
     button: { label: editWords.restore[lang], kind: 'secondary' },
   }),
   act: ({ ctx, viewer }, { slug }) => setArchived(ctx, viewer, slug, null),
   refusals: {},
-  next: ({ changeId }, visit, { slug }) => afterChange(visit, `/acteurs/${slug}`, changeId),
+  next: ({ changeId }, _, { slug }) => withChange(`/acteurs/${slug}`, changeId),
   back: (_, { slug }) => `/acteurs/${slug}`,
 });
 

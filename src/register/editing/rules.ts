@@ -8,7 +8,6 @@ import type { Objection } from '#kit/http/objection.ts';
 import { isNoName } from '#sirene/public.ts';
 import { addsUp, type ShownFacts } from '../actors/values.rules.ts';
 import { countingKey } from '../core/counting.rules.ts';
-import { abroadKeys } from '../core/country.rules.ts';
 import { visibilityKey } from '../core/visibility.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { declaredStageKey } from '../figure-data/stage.rules.ts';
@@ -59,7 +58,7 @@ export interface ActorChanges {
   readonly postcode: string;
   /** Adds the actor although another has its name or SIREN. */
   readonly isDistinct: boolean;
-  /** Sent by the page: a variant of a known name, or a known website, is asked about too. */
+  /** A variant of a known name, or a known website, is asked about too. The API only refuses the same name or SIREN. */
   readonly asksDoubts?: boolean;
   /** That of the actor as it was shown, to notice somebody else's edit. */
   readonly version?: string;
@@ -72,20 +71,17 @@ interface Edited {
 }
 
 export function actorFormChanges(form: Form, actor: Edited, lang: Lang): ActorChanges {
-  // A program written before these fields existed does not send them, and must not erase them.
-  const added = ['position', ...abroadKeys];
-  const sent = typedFields.filter((field) => !added.includes(field) || field in form.values);
   const textsOf = (field: TypedField): string[] =>
     addsUp(field)
       ? form.text(field).split('\n')
       : [field === 'kind' ? shippedKind(form.text(field)) : form.text(field)];
   return {
-    texts: Object.fromEntries(sent.map((field) => [field, textsOf(field)])),
+    texts: Object.fromEntries(typedFields.map((field) => [field, textsOf(field)])),
     domains: actor.domains.filter((one) => form.text(domainBox(one)) !== ''),
     own: readOwnAnswers(form, actor, lang),
     postcode: form.text('postcode'),
     isDistinct: form.text('distinct') !== '',
-    asksDoubts: form.text('asksDoubts') !== '',
+    asksDoubts: true,
     version: form.text('version'),
   };
 }

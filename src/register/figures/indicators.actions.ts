@@ -48,7 +48,7 @@ export interface IndicatorDraft extends GivenIndicator {
   readonly source: GivenFigureSource;
   /** The slug of the territory's own figure to show beside the total. */
   readonly beside?: string;
-  /** Empty to follow its name, which must then suggest one. Absent in a post of an earlier release. */
+  /** Empty to follow its name, which must then suggest one. */
   readonly topic?: string | undefined;
   readonly once: string;
 }
@@ -67,7 +67,7 @@ export async function defineIndicator(
   const faults: DefineRefusal[] = [...indicatorFaults(draft), ...sourceFaults(source, civilDay(at))];
   const code = indicatorCode(draft.nameFr);
   const proposed = proposedTopic(code, draft.measure, await readIndicators(ctx.db, ctx.territory));
-  const given = draft.topic || (proposed ?? draft.topic ?? 'other');
+  const given = draft.topic || proposed;
   const topic = topicsOf[draft.measure === 'money' ? 'money' : 'number'].find((one) => one === given);
   if (!topic) faults.push({ field: 'topic', code: given ? 'TOPIC_UNIT' : 'TOPIC_MISSING' });
   if (faults.length > 0 || !topic) return { ok: false, refusals: faults };

@@ -179,7 +179,8 @@ export const duplicates: Origin<ListedPair, Receipt> = {
   accept: async (visit, [pair], { form, amended, once }) => {
     const { ctx, viewer, lang } = visit;
     const sides = keptFirst(pair, amended?.text('keep'));
-    const answer = await readValues(sirensField(sides, lang), { form, lang, today: civilDay(ctx.now()) });
+    const posted = { form, lang, today: civilDay(ctx.now()) };
+    const answer = hasTwoSirens(...sides) ? await readValues(sirensField(sides, lang), posted) : ok(null);
     if (!answer.ok) return answer;
     const [{ slug: first }, { slug: second }] = answer.value?.sides ?? sides;
     const read = await printOf(visit, [first, second]);
@@ -195,11 +196,7 @@ export const duplicates: Origin<ListedPair, Receipt> = {
     }
     const isSameCompany = answer.value !== null;
     const newcomers = await readMergeNewcomers(ctx, [first, second]);
-    const access = await readValues(newcomersField(newcomers, lang), {
-      form,
-      lang,
-      today: civilDay(ctx.now()),
-    });
+    const access = await readValues(newcomersField(newcomers, lang), posted);
     if (!access.ok) return access;
     const merge = { survivor: first, absorbed: second, isSameCompany, read, once };
     const done = await mergeActors(

@@ -8,6 +8,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import type { PageAction } from '#kit/ui/page-head.tsx';
 import type { OnlineRegister } from '#sirene/public.ts';
+import { readingForm } from '../updates/proposals.page.tsx';
 import { inboxPath, originIds } from './decision.rules.ts';
 import { amendForm, placeOf, undoForm, verdictForm } from './forms.page.tsx';
 import { decidedText, decisionList, entryList, type View, viewOf, views } from './lists.page.tsx';
@@ -134,6 +135,7 @@ export function postToInbox(show: Screen): Screen {
     accept: decide,
     refuse: decide,
     amend: amendForm.postOn((visit, { hidden }) => showAt(visit, hidden.list, hidden.item)),
+    read: readingForm.postOn((visit) => showAt(visit, 'origine=sirene')),
     undo: undoForm.postOn((visit, { list }) => showAt(visit, list)),
   });
 }

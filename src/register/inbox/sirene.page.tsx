@@ -57,7 +57,7 @@ async function answer(
     ? ok({ batch: null, entered: [] })
     : await decideProposals(visit.ctx, visit.viewer, {
         answer: given,
-        which: { keys: rows.map((one) => one.key) },
+        keys: rows.map((one) => one.key),
         shown: choice.form.text('show') === 'chosen' ? 'chosen' : 'by rule',
         once: choice.once,
       });

@@ -3,24 +3,25 @@ import { createApp } from '#app/app.ts';
 import { nobody } from '#kit/context/viewer.ts';
 import { erasePerson } from '#people/privacy/actions.ts';
 import { searchSubjects } from '#people/privacy/subject.queries.ts';
+import { findScope } from '#people/public.ts';
 import { issuePersonalLinks } from '#people/sign-in/operator.actions.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { decideAll, openItem, undo } from '../../../test/harness/inbox-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { replyAddresses } from '../../../test/harness/reply-addresses.ts';
+import { storedRow } from '../../../test/harness/stored.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
 import { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { inboxWords, originTasks } from '../inbox/messages.ts';
-import { submissionWords } from '../submissions/messages.ts';
 import { eraseExpiredIntroductions } from './erase.actions.ts';
 import { mailWords } from './mail.messages.ts';
-import { introductionWords as w } from './messages.ts';
 import { readIntroductions } from './queries.ts';
+import { requestFromTeam } from './request.actions.ts';
 
 onPeople(
-  'a visitor uses the single company’s form; the team forwards or declines it, and discloses no address',
+  'the team forwards or declines a stored request to one company, and discloses no address',
   async (world) => {
     const [lead, visitor] = [await world.enter('mandate/territory-lead'), world.visitor()];
     await confirmImport(lead, await judgeList(lead, 'Nom,Type\nAlgolab,PME\nBioxa,PME\n'));
@@ -28,26 +29,24 @@ onPeople(
       name: 'Zoé (fictive)',
       email: 'zoe@algolab.example',
     });
-    const ask = async (slug: string, typed = {}) => {
-      const page = await visitor.get(`/en/acteurs/${slug}/mise-en-relation`);
-      assert.doesNotMatch(page.body, /zoe@/);
-      const { action, fields } = page.form(submissionWords.send.en);
-      return visitor.post(action, {
-        ...fields,
-        author: 'Ann (fictitious)',
-        email: 'Ann@fund.example',
-        message: 'May we talk?',
-        ...typed,
-      });
+    const kept = await visitor.get('/en/acteurs/algolab/mise-en-relation');
+    assert.equal(kept.path, '/en/territoire/mise-en-relation?company=algolab');
+    assert.doesNotMatch(kept.body, /zoe@/);
+    /** Stores it as release 0.10's form for one company did: unconfirmed, and in no request. */
+    const ask = async (slug: string, message = 'May we talk?') => {
+      const { id, territory_id } = await storedRow(world, 'register.actor', { slug });
+      const ctx = { ...world.ctx, territory: await findScope(world.ctx, 'territory', String(territory_id)) };
+      const sender = { name: 'Ann (fictitious)', email: 'ann@fund.example', organisation: null, message };
+      const done = await requestFromTeam(ctx, { ...sender, lang: 'en' }, [String(id)], crypto.randomUUID());
+      await sqlOn(world, 'update register.introduction set request_id = null');
+      return done.ok;
     };
     const mails = async () =>
       (await sqlOn(
         world,
         `select recipient, body from people.outbox_message where subject ~ 'Algolab|Bioxa' order by recipient`,
       )) as { recipient: string; body: string }[];
-    const refused = await ask('algolab', { email: 'ann' });
-    assert.deepEqual([refused.status, refused.body.includes('May we talk?')], [422, true]);
-    assert.ok((await ask('algolab')).text.includes(submissionWords.sent.en));
+    await ask('algolab');
     await ask('bioxa');
     assert.deepEqual(await mails(), []);
     assert.ok((await lead.get('/mon-espace')).text.includes(`${originTasks['mises-en-relation'].fr} (2)`));
@@ -74,23 +73,11 @@ onPeople(
     const declined = await decideAll(lead, origin, 'refuse');
     assert.deepEqual(await states(), ['algolab forwarded', 'bioxa declined']);
     await undo(lead, declined);
-    const released = await lead.post(`${queue}/selection/decision`, {
-      list: 'selection=tout',
-      act: 'decline',
-      silent: 'yes',
-    });
-    assert.deepEqual(await states(), ['algolab forwarded', 'bioxa declined']);
-    await lead.post(`${queue}/annulation`, { decision: /decision=([\w-]+)/.exec(released.path)?.[1] ?? '' });
-    assert.deepEqual(await states(), ['algolab forwarded', 'bioxa waiting']);
-    const form = await lead.get(`${queue}/selection/decision?selection=tout`);
-    const sent = await lead.send(form.form(w.decline), { silent: true });
-    assert.deepEqual(await states(), ['algolab forwarded', 'bioxa declined']);
-    await lead.post(`${queue}/annulation`, { decision: /decision=([\w-]+)/.exec(sent.path)?.[1] ?? '' });
     assert.match((await lead.get(`${queue}.csv`)).body, /May we talk/);
 
     const statuses = [];
-    for (const message of 'ABCDE') statuses.push((await ask('bioxa', { message })).status);
-    assert.deepEqual(statuses, [200, 200, 200, 200, 429]);
+    for (const message of 'ABCDE') statuses.push(await ask('bioxa', message));
+    assert.deepEqual(statuses, [true, true, true, true, false]);
     await eraseExpiredIntroductions({
       ...world.ctx,
       now: () => new Date(world.ctx.now().getTime() + 91 * 86_400_000),

@@ -62,11 +62,11 @@ export async function insertRequest(
   );
 }
 
-/** A request that waits for the team and sends no mail: the single company's form, and any request on a site without mail. */
+/** A request that waits for the team and sends no mail, as on a site without mail. */
 export function requestFromTeam(
   ctx: Ctx,
   request: IntroductionRequest,
-  { actorIds, isSingleForm }: { readonly actorIds: readonly string[]; readonly isSingleForm: boolean },
+  actorIds: readonly string[],
   once: string,
 ): Promise<Result<null, DailyLimit | Repeated>> {
   const id = newId(ctx.now());
@@ -77,11 +77,7 @@ export function requestFromTeam(
     work: async (tx) => {
       const limit = await dailyLimit(tx, ctx, 'register.introduction', request.email);
       if (limit) return refuse(limit);
-      await insertRequest(tx, ctx, request, {
-        requestId: isSingleForm ? null : id,
-        actorIds,
-        state: 'waiting',
-      });
+      await insertRequest(tx, ctx, request, { requestId: id, actorIds, state: 'waiting' });
       return ok(null);
     },
   });
@@ -103,7 +99,7 @@ export function requestIntroductions(
   request: IntroductionRequest,
   { actorIds, once }: { readonly actorIds: readonly string[]; readonly once: string },
 ): Promise<Result<null, DailyLimit | Repeated>> {
-  if (site.mail === 'none') return requestFromTeam(ctx, request, { actorIds, isSingleForm: false }, once);
+  if (site.mail === 'none') return requestFromTeam(ctx, request, actorIds, once);
   const at = ctx.now();
   const requestId = newId(at);
   return runAction<null, DailyLimit>(ctx, {

@@ -180,7 +180,7 @@ onPeople(
     assert.equal((await member.post('/mon-entreprise/mises-en-relation', refusal)).status, 404);
     const refusing = await manager.send(accepted.form(companySideWords.refuseAll));
     (await world.visitor().get(`/acteurs/${slug}`)).lacks(introductionWords.ask);
-    assert.equal((await world.visitor().post(`/acteurs/${slug}/mise-en-relation`, investor)).status, 422);
+    assert.equal((await world.visitor().post(`${requestPath}?company=${slug}`, investor)).status, 422);
     await manager.send(refusing.form(companySideWords.takeAgain));
     (await world.visitor().get(`/acteurs/${slug}`)).shows(introductionWords.ask);
 

@@ -5,7 +5,7 @@ import { companyHomePath, companyPermissions, introductionsTab } from '../compan
 import type { CompanyFrame } from '../companies/frame.page.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { followUpForm } from './follow-up.page.ts';
-import { singleForm } from './form.page.ts';
+import { toRequestForm } from './form.page.ts';
 import { postLink, showLink } from './link.page.tsx';
 import { exportedIntroductions, showIntroductions } from './list.page.tsx';
 import { ownIntroductions } from './own.page.tsx';
@@ -17,8 +17,7 @@ const edit = those(registerPermissions, 'actor.edit');
 const own = hidden(companyPermissions, 'company.read');
 
 export const introductionRoutes: readonly Route[] = [
-  at('GET', '/acteurs/:slug/mise-en-relation', everybody(), singleForm.show),
-  at('POST', '/acteurs/:slug/mise-en-relation', everybody(), singleForm.post, { mailsStrangers: true }),
+  at('GET', '/acteurs/:slug/mise-en-relation', everybody(), toRequestForm),
   at('GET', `${requestPath}/:token`, everybody(), showLink),
   at('POST', `${requestPath}/:token`, everybody(), postLink),
   ...listRoutes(queuePath, { readers: edit, load: exportedIntroductions }),

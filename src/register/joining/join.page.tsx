@@ -97,7 +97,6 @@ export const joinPage: ActScreens = fieldScreens({
             email,
             values: withPitchInItsLanguage(present(company, 'any other wish is a company’s'), {}),
             membership: wish === 'membership' ? { year, rate } : undefined,
-            wantsReceipt: visit.site.mail !== 'none',
           },
           key,
         );

@@ -58,7 +58,7 @@ onPeople(
   },
 );
 
-onPeople('a mailbox gets two receipts a day, and a released post sends none', async (world) => {
+onPeople('a mailbox gets two receipts a day', async (world) => {
   const visitor = world.visitor();
   await saveForm(await world.enter('mandate/territory-lead'), companySettingsPath, { joining: 'everybody' });
   await visitor.post(joiningPath, { ...company, email: 'ana@thau.invalid' });
@@ -66,5 +66,5 @@ onPeople('a mailbox gets two receipts a day, and a released post sends none', as
     await visitor.post(joinPath, { ...company, wish: 'listing', email: `ana+${tag}@thau.invalid` });
   assert.equal((await storedRows(world, 'register.submission')).length, 5);
   const recipients = (await outbox(world)).map((one) => one.to).filter((one) => one.startsWith('ana'));
-  assert.deepEqual(recipients.sort(), ['ana+a@thau.invalid', 'ana+b@thau.invalid']);
+  assert.deepEqual(recipients.sort(), ['ana+a@thau.invalid', 'ana@thau.invalid']);
 });

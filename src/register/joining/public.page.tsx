@@ -18,7 +18,7 @@ import { askedFields, cityValues } from '../fields/town-question.rules.ts';
 import { memberWords } from '../memberships/messages.ts';
 import { joiningYear } from '../memberships/offer.rules.ts';
 import { submitCompany } from '../submissions/actions.ts';
-import { receiptAsked, receiptMail, sentText } from '../submissions/form.page.tsx';
+import { receiptMail, sentText } from '../submissions/form.page.tsx';
 import { submissionRefusals } from '../submissions/messages.ts';
 import { submissionFields } from '../submissions/queries.ts';
 import { subscribeWords } from '../subscribers/messages.ts';
@@ -92,11 +92,12 @@ export function chosenRate({ rates }: Joining): FormField<Rate | null> {
 
 /** A form that is sent twice leads to the same page both times. */
 export async function sendRequest(
-  { ctx, lang }: Visit,
-  request: Parameters<typeof submitCompany>[1],
+  { ctx, lang, site }: Visit,
+  request: Omit<Parameters<typeof submitCompany>[1], 'wantsReceipt'>,
   key: string,
 ): ReturnType<typeof submitCompany> {
-  const done = await submitCompany(ctx, { ...request, email: request.email.toLowerCase() }, lang, key);
+  const sent = { ...request, email: request.email.toLowerCase(), wantsReceipt: site.mail !== 'none' };
+  const done = await submitCompany(ctx, sent, lang, key);
   return done.ok || done.refusals.some((one) => one.code === 'TOO_MANY_TODAY') ? done : ok(null);
 }
 
@@ -111,7 +112,6 @@ export const joiningForm: ActScreens = fieldScreens({
     rate: chosenRate(joining),
     author: ask.text(w.author, { autocomplete: 'name' }),
     email: ask.email(w.email),
-    receipt: ask.hidden().askedIf(false),
     privacy: ask.note('', privacyNote(visit, w.privacy[visit.lang])),
   }),
   page: (visit, { year, rates }) => {
@@ -135,13 +135,12 @@ export const joiningForm: ActScreens = fieldScreens({
         </>
       ),
       values: { rate: rates.length === 1 ? rates[0] : null },
-      hidden: receiptAsked(visit),
       button: w.send[lang],
     };
   },
-  act: (visit, { year }, { values: { profile, rate, author, email, receipt }, key }) => {
+  act: (visit, { year }, { values: { profile, rate, author, email }, key }) => {
     const request = { name: author, email, values: profile, membership: { year, rate } };
-    return sendRequest(visit, { ...request, wantsReceipt: receipt === 'yes' }, key);
+    return sendRequest(visit, request, key);
   },
   mails: receiptMail,
   refusals: submissionRefusals,

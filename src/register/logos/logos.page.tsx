@@ -4,31 +4,21 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { eachMandate, may, type Viewer } from '#kit/context/viewer.ts';
 import { pictureAccept } from '#kit/files/photo-upload.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
-import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
-import { FormReader } from '#kit/forms/form-reader.ts';
 import { found } from '#kit/http/stop.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Screen } from '#kit/http/visit.ts';
 import { findScope } from '#people/public.ts';
 import { shownActor } from '../actors/values.queries.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { teamReader } from '../core/visibility.queries.ts';
 import { behindOpenLink, claimOf, claimPath } from '../updates/claim-link.page.ts';
-import { answerLogo, proposeLogo, requireLogoEditor, setLogo, storeLogo } from './actions.ts';
+import { proposeLogo, requireLogoEditor, setLogo, storeLogo } from './actions.ts';
 import { Logo } from './logo.component.tsx';
 import { logoRefusals, logoWords } from './messages.ts';
-import {
-  actorLogos,
-  isShownLogo,
-  type LogoProposal,
-  logoBytes,
-  proposalState,
-  waitingLogos,
-} from './queries.ts';
+import { actorLogos, isShownLogo, logoBytes, proposalState } from './queries.ts';
 import { logoLimits } from './rules.ts';
 
 export const accept = pictureAccept;
-const queuePath = '/territoire/logos';
 
 /** GET /logos/acteurs/:hash. Cached for a day only, since a logo may be removed. */
 export const showActorLogo: Screen = async ({ ctx, viewer, params: { hash = '' } }) => {
@@ -120,23 +110,3 @@ const proposalForm = actScreens({
 
 /** /acteurs/:slug/correction/:token/logo */
 export const logoProposalForm: ActScreens = behindOpenLink(proposalForm);
-
-/** POST /territoire/logos/:id */
-export const logoAnswerForm: DeclaredForm<LogoProposal> = declareForm({
-  load: async ({ ctx, viewer, params }: Visit) => {
-    requireLogoEditor(ctx, viewer);
-    return found((await waitingLogos(ctx)).find((one) => one.id === params['id']));
-  },
-  form: ({ lang }, { id }) => ({
-    path: `${queuePath}/${id}`,
-    questions: [{ kind: 'text', name: 'answer', label: logoWords.answer[lang] }],
-    button: [],
-  }),
-  back: () => queuePath,
-  act: async ({ ctx, viewer }, proposal, { form }) => {
-    const read = new FormReader(form);
-    const answer = read.result(read.choice('answer', ['accepted', 'refused'] as const));
-    return answer.ok ? answerLogo(ctx, viewer, proposal, answer.value) : answer;
-  },
-  refusals: logoRefusals,
-});

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { openLink } from '../../../test/harness/claim-steps.ts';
-import { decide, itemKeys, openId, openItem, undo } from '../../../test/harness/inbox-steps.ts';
+import { decide, itemKeys, openItem, undo } from '../../../test/harness/inbox-steps.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story } from '../../../test/harness/world.ts';
 import { testAmongStories as test } from '../../../test/plan.ts';
@@ -81,7 +81,7 @@ story('a logo proposed through a personal link is public only once accepted', as
     const reopened = await undo(lead, decided);
     assert.match((await visitor.get(form)).text, /L’équipe va l’examiner/);
     assert.equal(await shownLogo(visitor, '/acteurs/minalogic'), undefined);
-    assert.deepEqual(itemKeys(await lead.post(`/territoire/logos/${openId(reopened)}`, { answer })), []);
+    assert.deepEqual(itemKeys(await decide(lead, reopened, answer === 'refused' ? 'refuse' : 'accept')), []);
     assert.match((await visitor.get(form)).text, said);
   }
   assert.equal((await visitor.raw((await shownLogo(visitor, '/acteurs/minalogic')) ?? '')).status, 200);

@@ -83,7 +83,7 @@ story('a page of Sirene updates is accepted in one action, and undone in one', a
   ]);
   const editor = await world.enter('mandate/territory-editor');
   const profile = async () => (await world.visitor().get('/acteurs/grain-incubateur')).text;
-  const page = await editor.get('/acteurs/propositions');
+  const page = await editor.get('/territoire/a-traiter?origine=sirene');
   assert.ok(itemKeys(page).length >= 2);
   const accepted = await decideAll(editor, 'origine=sirene', 'accept');
   assert.deepEqual(itemKeys(accepted), []);

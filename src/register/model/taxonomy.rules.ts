@@ -223,7 +223,7 @@ export const domainDefinitions: Readonly<Record<Domain, Said>> = {
   },
 };
 
-/** Whether this names a shipped sector that no own one may be named after. Programs may still create namesakes of the later ones. */
+/** Whether this names a shipped sector that no own one may be named after. An own sector may be older than a start-up sector of the same name. */
 export function isDomainName(name: string): boolean {
   const code = readDomain(name);
   return code !== null && !isStartupDomain(code);

@@ -10,15 +10,13 @@ import { holdValues } from '../actors/values.queries.ts';
 import { type CompanyVisit, companyPermissions } from '../companies/company.rules.ts';
 import { storeWithdrawals } from '../company-facts/facts.actions.ts';
 import { upsertContacts } from '../contacts/actions.ts';
-import { type OwnFigureGroup, ownFigureGroups } from '../figure-data/choices.rules.ts';
-import { readFacts } from '../figure-data/figures.queries.ts';
+import type { OwnFigureGroup } from '../figure-data/choices.rules.ts';
 import { keptBeside, noteLaterPublication, takeOverAnswers } from '../publishing/answers.actions.ts';
 import { endChoices, storeChoices } from '../publishing/choices.actions.ts';
 import { type Author, withdrawFigures } from '../publishing/copies.actions.ts';
 import { hideFigures, publishFigures } from '../publishing/figures.actions.ts';
 import { storedFigures } from '../publishing/queries.ts';
 import { canBeHidden, canBePublished, type StoredFigure } from '../publishing/rules.ts';
-import { latestFacts } from './queries.ts';
 import type { FigureState } from './rules.ts';
 
 export interface FounderChoice {
@@ -60,12 +58,6 @@ export interface FigureChoice {
   readonly state: FigureState | null;
 }
 
-/** The ids of the figures that the form of an earlier release showed. */
-async function listedEarlier(tx: Tx, actorId: string): Promise<string[]> {
-  const facts = (await readFacts({ db: tx }, 'team', [actorId])).get(actorId);
-  return ownFigureGroups.flatMap((group) => latestFacts(facts, group)).map((one) => one.id);
-}
-
 async function withdraw(tx: Tx, figures: readonly StoredFigure[], author: Author): Promise<void> {
   const factIds = figures.filter((one) => one.code === null).map((one) => one.id);
   const figureIds = figures.filter((one) => one.code !== null).map((one) => one.id);
@@ -77,7 +69,7 @@ async function withdraw(tx: Tx, figures: readonly StoredFigure[], author: Author
 export function chooseFigures(
   { ctx, viewer, company }: CompanyVisit,
   choices: readonly FigureChoice[],
-  listed: readonly string[] | null,
+  listed: readonly string[],
 ): Promise<Result<null, 'ALREADY_DONE' | 'LIST_CHANGED'>> {
   const author = { mandateId: found(viewer.acting).id, at: ctx.now() };
   return runAction<null, 'ALREADY_DONE' | 'LIST_CHANGED'>(ctx, {
@@ -91,15 +83,11 @@ export function chooseFigures(
       const made = choices.filter(({ state }) => state === 'public' || state === 'confidential');
       const chosen = (state: FigureState): StoredFigure[] =>
         stored.filter((one) => made.some((choice) => choice.group === one.group && choice.state === state));
-      const shown = new Set(listed ?? (await listedEarlier(tx, company.id)));
+      const shown = new Set(listed);
       const toHide = chosen('confidential').filter(canBeHidden);
-      const own = chosen('public').filter((one) => canBePublished(one, 'company'));
-      const toPublish = own.filter((one) => shown.has(one.id));
-      const unseen = new Set(own.filter((one) => !shown.has(one.id)).map((one) => one.subject));
-      if (listed !== null && unseen.size > 0) return refuse('LIST_CHANGED');
-      const released = chosen('public').filter(
-        (one) => one.stands && one.declared && !unseen.has(one.subject),
-      );
+      const toPublish = chosen('public').filter((one) => canBePublished(one, 'company'));
+      if (toPublish.some((one) => !shown.has(one.id))) return refuse('LIST_CHANGED');
+      const released = chosen('public').filter((one) => one.stands && one.declared);
       await hideFigures(
         tx,
         toHide.map((figure) => ({ figure, side: 'company' })),

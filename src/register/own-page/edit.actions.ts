@@ -25,7 +25,7 @@ import { type PageAnswers, readPageEdit } from '../updates/page-answers.rules.ts
 import { addClaim, addCorrection, addWaitingCorrection } from './correction.writes.ts';
 import { ownPageWords } from './messages.ts';
 import { sentLogos, waitingChanges } from './queries.ts';
-import { mustWait, sentAnswers } from './rules.ts';
+import { mustWait } from './rules.ts';
 
 const ownPeople = hidden(companyPermissions, 'company.read');
 
@@ -67,11 +67,7 @@ export async function editOwnPage(
     work: async (tx) => {
       await holdValues(tx);
       const { facts } = found(await shownActor(tx, company.slug));
-      const read = readPageEdit(
-        sentAnswers(values),
-        { facts, links: await readShownLinks(tx, company.id) },
-        perimeter,
-      );
+      const read = readPageEdit(values, { facts, links: await readShownLinks(tx, company.id) }, perimeter);
       const faults = [...read.faults, ...(await personFaults({ ...ctx, db: readOnly(tx) }, read.changes))];
       if (faults.length > 0) return refuse(...faults);
       const earlier = await waitingChanges(tx, company);

@@ -1,12 +1,9 @@
-// The parts of a company's page. `whole-form.page.ts` joins them; each can also be posted alone, as in earlier releases.
+// The parts of a company's page. `whole-form.page.ts` joins them.
 import type { Lang } from '#kit/base/i18n.ts';
-import { ok } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
-import { fieldForm, formSentBy } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
 import { pictureAccept } from '#kit/files/photo-upload.ts';
-import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { FormLook, FormSpec } from '#kit/forms/form-spec.ts';
 import type { Form } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
@@ -20,24 +17,18 @@ import { publicText } from '../company-facts/visibility.component.ts';
 import { type Contact, readContacts } from '../contacts/queries.ts';
 import type { OwnField } from '../core/actor.rules.ts';
 import { factText } from '../figure-data/fact-text.rules.ts';
-import { storeLogo } from '../logos/actions.ts';
-import { logoRefusals, logoWords } from '../logos/messages.ts';
+import { logoWords } from '../logos/messages.ts';
 import { actorLogos } from '../logos/queries.ts';
-import { logoLimits, type StoredLogo } from '../logos/rules.ts';
+import type { StoredLogo } from '../logos/rules.ts';
 import { itemLists } from '../publishing/list.component.tsx';
-import { publishingRefusals } from '../publishing/messages.ts';
-import type { SendFault } from '../updates/claims.actions.ts';
 import {
-  filledForm,
   type PageAnswers,
   type PageContent,
   pageAnswersOf,
   withChanges,
 } from '../updates/page-answers.rules.ts';
-import { pageFields } from '../updates/page-fields.component.ts';
-import { chooseFigures, chooseFounders, type FigureChoice, type FounderChoice } from './consent.actions.ts';
-import { changeOwnLogo, editOwnPage } from './edit.actions.ts';
-import { figureStates, ownPageRefusals, ownPageWords as w } from './messages.ts';
+import type { FigureChoice, FounderChoice } from './consent.actions.ts';
+import { figureStates, ownPageWords as w } from './messages.ts';
 import {
   type Founder,
   type ListingRequest,
@@ -50,7 +41,7 @@ import {
   waitingChanges,
   waitingListingRequests,
 } from './queries.ts';
-import { type FigureState, ownPageTab, proposedState, waitingListAnswers, wholeForm } from './rules.ts';
+import { type FigureState, ownPageTab, proposedState, waitingListAnswers } from './rules.ts';
 
 export interface OwnPage {
   readonly visit: CompanyVisit;
@@ -110,7 +101,7 @@ export function textsSpec(
       ...pageAnswersOf(withChanges(page.published, page.waiting)),
       ...waitingListAnswers(page.waiting),
     },
-    hidden: { act: 'texts', ...filledForm, ...wholeForm },
+    hidden: { act: 'page' },
     button: [
       { label: w.save[lang] },
       { label: w.showPreview[lang], kind: 'secondary', name: 'preview', value: 'yes' },
@@ -119,21 +110,6 @@ export function textsSpec(
     data: { turbo: 'false' },
   };
 }
-
-export const textsForm: DeclaredForm<OwnPage> = fieldForm<
-  OwnPage,
-  Exclude<SendFault['code'], 'ALREADY_DONE'>,
-  unknown,
-  FormField<PageAnswers>
->({
-  load: async (visit) => ({ ...(await loadOwnPage(visit)), previewed: await formSentBy(visit, 'preview') }),
-  fields: ({ lang }: Visit, { published }: OwnPage) => pageFields(published.facts, lang, 'company'),
-  form: textsSpec,
-  revise: ({ previewed }) => (previewed ? { form: previewed, isRedrawn: true } : null),
-  act: (_, { visit }, sent) => editOwnPage(visit, sent),
-  refusals: ownPageRefusals,
-  back,
-});
 
 export interface LogoAnswers {
   readonly files: IncomingFile | null;
@@ -149,22 +125,6 @@ export function logoFields(_: Visit, { logo, sentLogo }: OwnPage): FormField<Log
       .askedIf(logo !== undefined || sentLogo?.state === 'waiting'),
   });
 }
-
-export const logoForm: DeclaredForm<OwnPage> = fieldForm({
-  load: loadOwnPage,
-  fields: logoFields,
-  form: ({ lang }, { visit }) => ({
-    path: companyPath(visit.company, `${ownPageTab}/logo`),
-    button: w.save[lang],
-  }),
-  act: async (_, { visit }, { values: { files, remove }, key }) => {
-    const logo = remove && !files ? ok(null) : await storeLogo(visit.ctx, files ?? undefined);
-    return logo.ok ? changeOwnLogo(visit, logo.value, key) : logo;
-  },
-  refusals: logoRefusals,
-  files: logoLimits,
-  back,
-});
 
 export function founderFields(_: Visit, { visit, founders, contact }: OwnPage): FormField<FounderChoice> {
   const others = visit.company.reader.isManager ? founders.filter(({ id }) => id !== contact?.id) : [];
@@ -187,21 +147,6 @@ export function savedFounder({ founders, contact }: OwnPage): FounderChoice {
     removed: [],
   };
 }
-
-export const foundersForm: DeclaredForm<OwnPage> = fieldForm({
-  load: loadOwnPage,
-  fields: founderFields,
-  form: ({ lang }, page) => ({
-    path: pathOf(page),
-    intro: w.foundersLead[lang],
-    saved: savedFounder(page),
-    hidden: { act: 'founders' },
-    button: w.save[lang],
-  }),
-  act: (_, { visit }, { values }) => chooseFounders(visit, values),
-  refusals: {},
-  back,
-});
 
 function hiddenFiguresNote(figures: readonly OwnFigures[], lang: Lang): FormField<null> {
   const lists = figures.map(({ group, hidden }) => ({
@@ -250,22 +195,3 @@ export function figureFields({ lang }: Visit, { figures }: OwnPage): FormField<F
 export function savedFigures({ figures }: OwnPage): FigureChoice[] {
   return figures.map(({ group, state }) => ({ group, state: proposedState(state) }));
 }
-
-export const figuresForm: DeclaredForm<OwnPage> = fieldForm({
-  load: async (visit: Visit): Promise<OwnPage> => {
-    const page = await loadOwnPage(visit);
-    return found(page.visit.company.reader.isManager ? page : null);
-  },
-  fields: figureFields,
-  form: ({ lang }, page) => ({
-    path: pathOf(page),
-    intro: w.figuresLead[lang],
-    saved: { choices: savedFigures(page) },
-    hidden: { act: 'figures' },
-    button: w.save[lang],
-  }),
-  act: (_, { visit }, { values }) =>
-    chooseFigures(visit, values.choices, values.listed === '' ? null : values.listed.split(' ')),
-  refusals: publishingRefusals,
-  back,
-});

@@ -99,7 +99,7 @@ onPeople(
     assert.deepEqual(await waiting(), []);
 
     assert.equal(
-      (await other.manager.post(`${tab}?entreprise=${slug}`, { act: 'texts', summary_fr: 'x' })).status,
+      (await other.manager.post(`${tab}?entreprise=${slug}`, { act: 'page', summary_fr: 'x' })).status,
       404,
     );
     assert.equal((await other.manager.get(`/acteurs/${slug}/modifier`)).status, 403);
@@ -267,15 +267,6 @@ onPeople(
     await decide(team, await openItem(team, 'corrections'), 'accept');
     assert.deepEqual((await storedRow(world, 'register.actor', { id }))['domains'], ['energy']);
     assert.ok((await outbox(world, { to: email })).some((mail) => mail.body.includes(domains.food.fr)));
-    const earlier = await manager.post(tab, {
-      act: 'texts',
-      filled: 'yes',
-      name: 'Brassik',
-      website: fields.website,
-      summary_fr: 'Du biogaz.',
-    });
-    earlier.shows(w.waiting.fr('Nom'));
-    await decide(team, await openItem(team, 'corrections'), 'accept');
 
     await manager.send((await manager.get(tab)).form(claimWords.exact));
     await decide(team, await openItem(team, 'corrections'), 'accept');
@@ -300,7 +291,7 @@ onPeople('a round whose English date reads two ways is refused, and not stored',
   assert.equal((await storedRows(world, 'register.company_fact_request')).length, 1);
 });
 
-onPeople('one button saves every part or none, and each part can still be posted alone', async (world) => {
+onPeople('one button saves every part or none', async (world) => {
   const { id, slug, manager, team } = await companyWithManager(world);
   await saveForm(team, companySettingsPath, { edits: 'direct' });
   await addFact(team, slug, 'headcount', { date: '2025', value: '217' });
@@ -317,11 +308,11 @@ onPeople('one button saves every part or none, and each part can still be posted
   (await shown()).shows('Bières', 'Zoé Martin').lacks('217');
   await storedRow(world, 'register.logo', { actor_id: id });
 
-  await manager.post(tab, { act: 'founders' });
-  await manager.post(tab, { act: 'figures', headcount: 'public' });
-  const removal = new FormData();
-  removal.set('remove', 'yes');
-  await manager.navigate(`${tab}/logo`, removal);
+  await manager.send((await manager.get(tab)).form(w.save), {
+    shown: false,
+    headcount: 'public',
+    remove: true,
+  });
   (await shown()).shows('Bières', '217').lacks('Zoé Martin');
   await storedRow(world, 'register.logo', { actor_id: id, sha256: null });
 });

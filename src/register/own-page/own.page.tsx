@@ -1,7 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { typedSoFar } from '#kit/fields/typed-so-far.ts';
-import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { summaryIn } from '../actors/display.rules.ts';
 import { companyPath, introductionsTab } from '../companies/company.rules.ts';
@@ -21,6 +20,7 @@ import { confirmationForm, leavingForm } from './listing.page.ts';
 import { ownPageWords } from './messages.ts';
 import { type RefusedChange, refusedChanges } from './queries.ts';
 import { hostOf } from './rules.ts';
+import { wholePageForm } from './whole-form.page.ts';
 
 /** The page with what was just typed, or else with what waits. */
 async function previewContent({ visit, published, waiting, previewed }: OwnPage): Promise<PageContent> {
@@ -110,11 +110,7 @@ function Part({ name, lang, children }: PartProps): VNode {
 }
 
 /** /mon-entreprise/page */
-export async function drawOwnPage(
-  frame: CompanyFrame,
-  page: OwnPage,
-  form: DeclaredForm<OwnPage>,
-): Promise<Response> {
+export async function drawOwnPage(frame: CompanyFrame, page: OwnPage): Promise<Response> {
   const { visit } = page;
   const { lang, company } = visit;
   const props = { visit, thing: page };
@@ -130,7 +126,7 @@ export async function drawOwnPage(
           </p>
         </Part>
         <Part name="texts" lang={lang}>
-          <form.Form {...props} />
+          <wholePageForm.Form {...props} />
         </Part>
         {page.waiting.length === 0 && !page.previewed && (
           <details open={page.listingRequests.some((one) => one.kind === 'confirms')}>

@@ -1,5 +1,5 @@
 import { isMultipart } from '#kit/files/multipart.ts';
-import { byField, type DeclaredForm } from '#kit/forms/declare-form.tsx';
+import { byField } from '#kit/forms/declare-form.tsx';
 import { redirect } from '#kit/http/answers.ts';
 import type { Route } from '#kit/http/route.ts';
 import { at, form, hidden, those } from '#kit/http/route-line.ts';
@@ -9,7 +9,7 @@ import type { CompanyFrame } from '../companies/frame.page.ts';
 import { companySettingsPath } from '../companies/settings.rules.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { ownFigureScreens } from './figures.page.tsx';
-import { figuresForm, foundersForm, loadOwnPage, logoForm, type OwnPage, textsForm } from './forms.page.ts';
+import { loadOwnPage, type OwnPage } from './forms.page.ts';
 import { confirmationForm, leavingForm } from './listing.page.ts';
 import { drawOwnPage } from './own.page.tsx';
 import { linksRemoval } from './public.page.tsx';
@@ -31,14 +31,9 @@ export const ownPageTeamRoutes: readonly Route[] = [
 
 export function ownPageRoutes(frame: CompanyFrame): Route[] {
   const path = companyHomePath + ownPageTab;
-  const draw = (_: Visit, page: OwnPage): Promise<Response> => drawOwnPage(frame, page, wholePageForm);
-  const postAlone = (part: DeclaredForm<OwnPage>): Screen =>
-    part.postOn((_, page) => drawOwnPage(frame, page, part));
+  const draw = (_: Visit, page: OwnPage): Promise<Response> => drawOwnPage(frame, page);
   const forms = {
     page: wholePageForm.postOn(draw),
-    texts: postAlone(textsForm),
-    founders: postAlone(foundersForm),
-    figures: postAlone(figuresForm),
     confirms: confirmationForm.postOn(draw),
     withdraws: leavingForm.postOn(draw),
   };
@@ -46,7 +41,6 @@ export function ownPageRoutes(frame: CompanyFrame): Route[] {
   return [
     at('GET', path, own, async (visit) => draw(visit, await loadOwnPage(visit))),
     at('POST', path, own, post, { upload: 'optional' }),
-    at('POST', `${path}/logo`, own, postAlone(logoForm), { upload: true }),
     ...form(companyHomePath + ownFiguresTab, own, ownFigureScreens(frame)),
   ];
 }

@@ -25,28 +25,6 @@ export function mustWait({ field }: AskedChange, reviewsEdits: boolean): boolean
   return reviewsEdits || !directFields.includes(field);
 }
 
-/** The hidden field of the form that has every field. */
-export const wholeForm = { fields: 'all' } as const;
-
-const earlierFields: readonly string[] = [
-  'name',
-  'summary_fr',
-  'summary_en',
-  'website',
-  'links',
-  'commune',
-  'siren',
-  'active_from',
-];
-
-/** A post of an earlier release lacks the other fields, which must not be read as emptied. */
-export function sentAnswers(answers: PageAnswers): PageAnswers {
-  if (answers['fields'] === wholeForm.fields) return answers;
-  return Object.fromEntries(
-    Object.entries(answers).filter(([name, value]) => value !== '' || earlierFields.includes(name)),
-  );
-}
-
 /** What the form holds for the waiting changes of fields that have several values. */
 export function waitingListAnswers(waiting: readonly AskedChange[]): PageAnswers {
   const added: Record<string, string> = {};

@@ -85,7 +85,6 @@ export const wholePageForm: DeclaredForm<OwnPage> = fieldForm<
     const spec = textsSpec(visit, page);
     return {
       ...spec,
-      hidden: { ...spec.hidden, act: 'page' },
       saved: {
         texts: spec.saved,
         founders: savedFounder(page),

@@ -8,5 +8,5 @@ test('a form publishes no more than the lines that it shows', () => {
   assert.equal(listFault(listDigest(shown), shown), null);
   assert.equal(listFault(listDigest(shown), shown.slice(1)), 'LIST_CHANGED');
   assert.equal(listFault(listDigest(all), all), 'LIST_TOO_LONG');
-  assert.equal(listFault('', all), null);
+  assert.equal(listFault('', shown), 'LIST_CHANGED');
 });

@@ -10,9 +10,9 @@ export function listDigest(items: readonly string[]): string {
 
 export type ListFault = 'LIST_CHANGED' | 'LIST_TOO_LONG';
 
-/** Why the person who posted `digest` was not shown these items. A post of an earlier release has no digest. */
+/** Why the person who posted `digest` was not shown these items. */
 export function listFault(digest: string, items: readonly string[]): ListFault | null {
-  if (digest === '') return null;
+  if (items.length === 0 && digest === '') return null;
   if (items.length > linesMax) return 'LIST_TOO_LONG';
   return digest === listDigest(items) ? null : 'LIST_CHANGED';
 }

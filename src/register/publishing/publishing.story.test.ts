@@ -58,12 +58,10 @@ onPeople('a company publishes only what it hid and was shown', async (world) => 
   assert.deepEqual(refused.refusals(publishingRefusals), { _form: 'LIST_CHANGED' });
   refused.shows('731 004');
   assert.deepEqual(await published(world), []);
-  await manager.post(ownPage, { act: 'figures', accounts: 'public' });
-  assert.deepEqual(await published(world), ['731002', '731003']);
-  (await team.get(`/acteurs/${slug}/faits/gestion`)).shows(
-    publishingWords.keptByCompany,
-    publishingWords.privateDetails,
-  );
+  (await team.get(`/acteurs/${slug}/faits/gestion`)).shows(publishingWords.keptByCompany);
+  await manager.send(refused.form(ownPageWords.save), { accounts: 'public' });
+  assert.deepEqual(await published(world), ['731002', '731003', '731004']);
+  (await team.get(`/acteurs/${slug}/faits/gestion`)).shows(publishingWords.privateDetails);
 });
 
 onPeople('the team publishes what its page listed, without remarks or private sources', async (world) => {

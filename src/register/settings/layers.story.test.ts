@@ -78,7 +78,7 @@ onPeople('an imported layer prevails over an inferred one, also from a merged pr
   assert.deepEqual(await shownLayers(world), { alvea: 'transversal', borel: 'hardware', cirra: 'domain' });
 });
 
-onPeople('the survey asks for the layer, and a post without it keeps it', async (world) => {
+onPeople('the survey asks for the layer, and an answer that leaves it alone keeps it', async (world) => {
   const lead = await leadInGrenoble(world);
   await importLines(lead, list);
   await apply(lead);
@@ -86,8 +86,8 @@ onPeople('the survey asks for the layer, and a post without it keeps it', async 
   const links = await downloadLinks(lead, '/territoire/acteurs/selection/enquete?selection=tout');
   const company = world.visitor();
   assert.equal((await answerSurvey(company, links.get('Alvea') ?? '', { layer: 'domain' })).status, 303);
-  const earlier = await answerSurvey(company, links.get('Borel') ?? '', { headcount: '4', layer: [] });
-  assert.equal(earlier.status, 303);
+  const untouched = await answerSurvey(company, links.get('Borel') ?? '', { headcount: '4' });
+  assert.equal(untouched.status, 303);
   await lead.submit(await lead.get(`${survey}/reponses/decision?selection=tout`), answerWords.accept.fr);
   assert.deepEqual(await shownLayers(world), { alvea: 'domain', borel: 'software', cirra: 'domain' });
 });

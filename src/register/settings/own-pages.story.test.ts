@@ -79,7 +79,7 @@ story(
       exampleId('person/expert'),
     ]);
     const demo = await world.enter('mandate/territory-lead');
-    const list = await demo.get('/acteurs/corrections');
+    const list = await demo.get('/territoire/a-traiter?origine=corrections');
     const page = await openItem(demo, 'corrections');
     assert.match(page.text, /adresse masquée en démonstration/);
     assert.doesNotMatch(list.body + page.body, /contact@/);

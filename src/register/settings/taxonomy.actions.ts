@@ -25,8 +25,6 @@ export interface GivenSubdomain {
   readonly nameEn: string;
   readonly definitionFr: string;
   readonly definitionEn: string;
-  /** Refuses another spelling of an existing sector too. The page asks for it. */
-  readonly checksSpelling?: boolean;
   readonly once: string;
 }
 
@@ -62,7 +60,7 @@ export async function addSubdomain(
         label: { fr: given.nameFr, en: given.nameEn },
         definition: { fr: given.definitionFr, en: given.definitionEn },
       } as const;
-      const own = given.checksSpelling ? await subdomains({ db: tx, territory: ctx.territory }) : [];
+      const own = await subdomains({ db: tx, territory: ctx.territory });
       if (isSpellingOf(term.label, own.map(sectorLabel)))
         return refuse({ field: 'nameFr', code: 'NAME_TAKEN' });
       const made = await createTerm(tx, ctx, term, { acting, at });
@@ -74,8 +72,7 @@ export async function addSubdomain(
 
 function faultsOf(given: GivenSubdomain): SubdomainRefusal[] {
   const faults: SubdomainRefusal[] = [];
-  const isShipped = (name: string): boolean =>
-    given.checksSpelling === true && isSpellingOf({ fr: name, en: name }, Object.values(domains));
+  const isShipped = (name: string): boolean => isSpellingOf({ fr: name, en: name }, Object.values(domains));
   if (!isSectorParent(given.domain)) faults.push({ field: 'domain', code: 'DOMAIN_UNKNOWN' });
   for (const field of ['nameFr', 'nameEn'] as const) {
     if (field === 'nameEn' && given.nameEn === '') continue;

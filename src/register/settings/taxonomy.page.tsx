@@ -163,7 +163,6 @@ export const subdomainForm: DeclaredForm<null> = declareForm({
     const w = inLang(taxonomyWords, lang);
     return {
       path,
-      hidden: { checksSpelling: 'yes' },
       questions: [
         {
           kind: 'choice',
@@ -187,7 +186,6 @@ export const subdomainForm: DeclaredForm<null> = declareForm({
       nameEn: form.text('nameEn'),
       definitionFr: form.text('definitionFr'),
       definitionEn: form.text('definitionEn'),
-      checksSpelling: form.text('checksSpelling') !== '',
       once,
     }),
   refusals: taxonomyRefusals,

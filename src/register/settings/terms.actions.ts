@@ -56,17 +56,11 @@ export function addKind(request: TermRequest, parent: string, label: Said): Prom
 }
 
 /** Renames an own sector or kind. Its code stays, so addresses, files and rules go on working. */
-export function renameTerm(
-  request: TermRequest,
-  id: string,
-  label: Said,
-  checksSpelling = false,
-): Promise<Outcome> {
+export function renameTerm(request: TermRequest, id: string, label: Said): Promise<Outcome> {
   return change(request, 'term.renamed', async (tx, reader) => {
     const { field, code, actors, label: before } = found(await findTerm(reader, id));
     const others = field.choices.filter((choice) => choice.code !== code);
     if (
-      checksSpelling &&
       field.key === 'domains' &&
       label.fr !== before.fr &&
       isSpellingOf(

@@ -135,7 +135,6 @@ export const termForm: ActScreens = actScreens({
       questions: nameQuestions(visit),
       saved: { nameFr: label.fr, nameEn: label.en === label.fr ? '' : label.en },
       button: w.saveName,
-      hidden: { checksSpelling: 'yes' },
       after: (
         <>
           {term.field.key === 'domains' && (
@@ -152,8 +151,7 @@ export const termForm: ActScreens = actScreens({
       ),
     };
   },
-  act: ({ ctx, viewer }, { id }, { form, once }) =>
-    renameTerm({ ctx, viewer, once }, id, typedName(form), form.text('checksSpelling') !== ''),
+  act: ({ ctx, viewer }, { id }, { form, once }) => renameTerm({ ctx, viewer, once }, id, typedName(form)),
   refusals: termRefusals,
   faultFields,
 });

@@ -19,7 +19,7 @@ import type { AskedMembership } from './queries.ts';
 
 interface NewSubmission extends Pick<Typed, 'name' | 'email' | 'values'> {
   readonly membership?: AskedMembership | undefined;
-  /** Only pages ask for it: a post written for release 0.9 sends no mail. */
+  /** False where the site sends no mail. */
   readonly wantsReceipt: boolean;
 }
 

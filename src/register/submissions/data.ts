@@ -6,7 +6,7 @@ export const submissionsData: DataDeclaration = {
   download: 'demandes-ajout.xlsx',
   tables: {
     'register.submission': {
-      page: "'/territoire/demandes/' || id",
+      page: "'/territoire/a-traiter?origine=ajouts&fiche=ajouts.' || id",
       plain: 'lang state',
       text: 'profile undo membership',
       personal: 'name',

@@ -40,11 +40,6 @@ export function sentText({ lang, site }: Visit): string {
   return submissionWords[site.mail === 'none' ? 'sentWithoutMail' : 'sent'][lang];
 }
 
-/** The hidden field with which a page asks for a receipt. */
-export function receiptAsked({ site }: Visit): Record<string, string> {
-  return site.mail === 'none' ? {} : { receipt: 'yes' };
-}
-
 export function receiptMail({ site }: Visit): Mailed | null {
   return site.mail === 'none' ? null : toSelf;
 }
@@ -74,7 +69,6 @@ export const submissionForm: ActScreens = actScreens<readonly Field[], keyof typ
         authorSection(lang),
         { kind: 'note', name: 'privacy', label: '', content: privacyNote(visit, w.privacy) },
       ],
-      hidden: receiptAsked(visit),
       button: w.send,
     };
   },
@@ -82,7 +76,7 @@ export const submissionForm: ActScreens = actScreens<readonly Field[], keyof typ
     const typed = await readSubmission(visit, fields, sent.form);
     if (!typed.ok) return typed;
     const values = withPitchInItsLanguage(typed.value.values, {});
-    const wantsReceipt = sent.form.text('receipt') === 'yes';
+    const wantsReceipt = visit.site.mail !== 'none';
     const done = await submitCompany(
       visit.ctx,
       { ...typed.value, values, wantsReceipt },
@@ -103,7 +97,8 @@ interface Correction {
   readonly fields: readonly Field[];
 }
 
-export const correction: Act<Correction, keyof typeof refusals, null> = {
+/** What the inbox asks and does to amend a submission. */
+export const correction: Pick<Act<Correction, keyof typeof refusals, null>, 'load' | 'page' | 'act'> = {
   load: async (visit: Visit) => {
     const { ctx, params } = visit;
     actingOf(visit);
@@ -129,9 +124,8 @@ export const correction: Act<Correction, keyof typeof refusals, null> = {
       optional: true,
     };
     return {
-      kicker: submission.company,
       title: w.edit,
-      crumbs: [{ path: queuePath, label: w.title }],
+      crumbs: [],
       questions: [
         ...(choices.length > 0 ? [attach] : []),
         ...profileQuestions(fields, lang),
@@ -144,7 +138,6 @@ export const correction: Act<Correction, keyof typeof refusals, null> = {
         author: submission.name,
         email: submission.email,
       },
-      button: contactWords.save[lang],
     };
   },
   act: async (
@@ -158,9 +151,4 @@ export const correction: Act<Correction, keyof typeof refusals, null> = {
     if (!actor && form.text('actor') !== '') return refuse({ field: 'actor', code: 'NOT_OFFERED' });
     return correctSubmission(visit.ctx, submission.id, typed.value, actor?.id ?? null);
   },
-  refusals,
-  next: (_done, _visit, { submission }) => `${queuePath}/${submission.id}`,
 };
-
-/** POST /territoire/demandes/:id */
-export const correctionForm: ActScreens = actScreens(correction);

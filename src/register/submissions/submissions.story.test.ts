@@ -11,7 +11,6 @@ import { onPeople } from '../../../test/harness/world.ts';
 import { readContacts } from '../contacts/queries.ts';
 import { editWords } from '../editing/messages.ts';
 import { originTasks } from '../inbox/messages.ts';
-import { answerWords } from '../survey/messages.ts';
 import { replyWords, submissionWords as w } from './messages.ts';
 import { readSubmissions } from './queries.ts';
 
@@ -45,14 +44,6 @@ onPeople(
       known.root.querySelectorAll('select[name=actor] option')[1]?.attributes['value'] ?? assert.fail();
     await decide(lead, known, 'amend', { actor });
 
-    // The released forms.
-    const { id } = (await readSubmissions(world.ctx)).find((one) => one.state === 'waiting') ?? assert.fail();
-    const corrected = { name: 'Bioxa 2', kind: 'sme', author: 'Ann (fictive)', email: 'ann@bioxa.example' };
-    (await lead.post(`/territoire/demandes/${id}`, corrected)).shows('Bioxa 2');
-    const refuse = () =>
-      lead.post('/territoire/demandes/selection/decision', { list: 'selection=tout', act: 'refuse' });
-    const decision = /decision=([\w-]+)/.exec((await refuse()).path)?.[1] ?? '';
-    (await lead.post('/territoire/demandes/annulation', { decision })).shows('Bioxa 2');
     const [headings = [], ...rows] = await rowsIn(
       new TextEncoder().encode((await lead.get('/territoire/demandes.csv')).body),
     );
@@ -62,8 +53,8 @@ onPeople(
     assert.ok(kinds[0]?.includes('PME'));
     assert.deepEqual(kinds[1], kinds[0]);
     assert.deepEqual(headings.slice(-2), ['Type d’acteur', 'Résumé en anglais']);
-    const form = await lead.get('/territoire/demandes/selection/decision?selection=tout');
-    await lead.send(form.form(answerWords.refuse));
+    await undo(lead, await decideAll(lead, 'origine=ajouts', 'refuse'));
+    await decideAll(lead, 'origine=ajouts', 'refuse');
     assert.ok((await readSubmissions(world.ctx)).every((one) => one.state !== 'waiting'));
     assert.deepEqual([await listedNames(visitor), await contacts()], [['Algolab'], ['Algolab']]);
     const statuses = [];

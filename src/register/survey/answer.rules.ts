@@ -48,9 +48,7 @@ export function readValues(
       Object.assign(values, city);
       continue;
     }
-    // A post written for an earlier release has no layer, and must not remove it.
-    const isNotSent = field.key === 'layer' && !(field.key in form.values);
-    const read = isUntouched || isNotSent ? ok(before) : readAnswer(field, form, lang);
+    const read = isUntouched ? ok(before) : readAnswer(field, form, lang);
     if (!read.ok)
       faults.push(
         ...read.refusals.map(({ code, message }) => ({ field: field.key, code, sentence: message[lang] })),

@@ -12,7 +12,6 @@ import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import type { Edit } from '#kit/questionnaire/editor/owner.ts';
 import { contactRetentionYears } from '#people/public.ts';
 import { owned, territoryOf } from '../core/territory.queries.ts';
-import { ownColumns } from '../fields/queries.ts';
 import { editors } from '../table/change.actions.ts';
 import { type CampaignFault, readCampaign } from './campaign.rules.ts';
 import { answerable, keepsAnswers, valueKey } from './own-questions.rules.ts';
@@ -43,7 +42,6 @@ export function saveCampaign(
     constraints: { campaign_once_a_year: { field: 'year', code: 'YEAR_TAKEN' } },
     work: async (tx) => {
       const stored = storedId ? await lockCampaign(tx, ctx, id) : null;
-      const columns = (await ownColumns({ db: tx, territory: ctx.territory })).filter((one) => !one.removed);
       const hasAnswers = await isAnswered({ db: tx }, id);
       const copied = (await readCampaigns({ db: tx, territory: ctx.territory })).find(
         (one) => one.id === form.text('copie'),
@@ -51,7 +49,6 @@ export function saveCampaign(
       const read = readCampaign(form, {
         id,
         today: civilDay(ctx.now()),
-        columns,
         stored,
         copied,
         hasAnswers,
@@ -61,7 +58,7 @@ export function saveCampaign(
       await sql`insert into register.campaign (id, territory_id, year, title, message, closes_on, questions, questionnaire,
           title_en, message_en, is_markdown)
         values (${id}, ${territoryOf(ctx)}, ${year}, ${title}, ${message}, ${closesOn}, ${JSON.stringify(questions)}::jsonb,
-          ${JSON.stringify(questionnaire)}::jsonb, ${titleEn ?? null}, ${messageEn ?? null}, ${form.text('format') === 'markdown'})
+          ${JSON.stringify(questionnaire)}::jsonb, ${titleEn ?? null}, ${messageEn ?? null}, true)
         on conflict (id) do update set year = excluded.year, title = excluded.title, message = excluded.message,
           title_en = excluded.title_en, message_en = excluded.message_en, is_markdown = excluded.is_markdown,
           closes_on = excluded.closes_on, questions = excluded.questions, questionnaire = excluded.questionnaire`.execute(

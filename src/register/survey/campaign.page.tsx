@@ -166,7 +166,7 @@ export const campaignForm: ActScreens = actScreens({
         ...(stored ? [{ path: campaignPath(stored, 'invitations'), label: stored.title }] : []),
       ],
       questions: campaignQuestions(visit.lang),
-      hidden: { format: 'markdown', ...(copied && { copie: copied.id }) },
+      ...(copied && { hidden: { copie: copied.id } }),
       values: stored ? undefined : suggestedValues(visit, copied, all),
       saved: stored ? campaignValues(stored) : undefined,
       button: w.save,

@@ -15,7 +15,7 @@ import { ownField } from '../fields/describe.rules.ts';
 import type { Field, OwnChoice } from '../fields/field.rules.ts';
 import type { FieldType } from '../model/shipped-fields.rules.ts';
 
-/** A question as earlier versions stored it, and as programs may still send it. */
+/** A question as earlier versions stored it. */
 export interface QuestionRow {
   /** `question_3` for the third row. */
   readonly key: string;

@@ -13,7 +13,7 @@ import type { Question } from '#kit/forms/questions.tsx';
 import type { Form } from '#kit/http/form.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { answerName, textsOf } from '#kit/questionnaire/answers.ts';
+import { textsOf } from '#kit/questionnaire/answers.ts';
 import type { AnswerFault } from '#kit/questionnaire/evaluate.ts';
 import { evaluateFilling, type Filling, openFilling } from '#kit/questionnaire/filling.ts';
 import { fillingQuestion } from '#kit/questionnaire/filling-view.tsx';
@@ -293,12 +293,8 @@ function questionnairePage(visit: Visit, thing: Questionnaire): ActPage {
   };
 }
 
-/** Programs may still send an answer as `question_<key>`. */
 function readOwnAnswers(form: Form, filling: Filling): Result<Values, AnswerFault> {
-  const named = filling.questionnaire.items
-    .filter((item) => valueKey(item) in form.values)
-    .map((item) => [answerName(item.key), form.all(valueKey(item)).join('\n').trim()]);
-  const { answers, faults } = evaluateFilling(filling, { ...textsOf(form), ...Object.fromEntries(named) });
+  const { answers, faults } = evaluateFilling(filling, textsOf(form));
   return faults.length > 0 ? refuse(...faults) : ok(valuesOf(filling.questionnaire, answers));
 }
 

@@ -12,7 +12,13 @@ import { checkColumns, confirmImport, judgeList, sendOwnFile } from '../../../te
 import { exported, mailedTo, openMail, sendMail } from '../../../test/harness/list-steps.ts';
 import { runTask } from '../../../test/harness/scheduler.ts';
 import { storedRow } from '../../../test/harness/stored.ts';
-import { answerSurvey, createSurvey, downloadLinks, respondent } from '../../../test/harness/survey-steps.ts';
+import {
+  addSurveyQuestions,
+  answerSurvey,
+  createSurvey,
+  downloadLinks,
+  respondent,
+} from '../../../test/harness/survey-steps.ts';
 import { tablesWith } from '../../../test/harness/tables-with.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
@@ -78,13 +84,9 @@ onPeople(
       type: 'choice',
       choices: 'Amorçage\nCroissance',
     });
-    const survey = await createSurvey(lead, {
-      ...dates,
-      'question-1-label': 'Votre stade',
-      'question-1-column': 'col_1',
-      'question-2-label': 'Embauches prévues',
-      'question-2-type': 'number',
-    });
+    const survey = await createSurvey(lead, dates);
+    await addSurveyQuestions(lead, survey, { 'Votre stade': 'text', 'Embauches prévues': 'number' });
+    await lead.post(`${survey}/questionnaire`, { act: 'columns', question_13: 'col_1', once: 'link-stage' });
     const links = await downloadLinks(lead, inviteAll);
     const [algolab = '', bioxa = ''] = links.values();
     const company = world.visitor();
@@ -100,11 +102,11 @@ onPeople(
       raised: '0,5 M€',
       files,
     };
-    const confidential = ['turnover', 'question_2'];
+    const confidential = ['turnover', 'question_14'];
     const saved = await answerSurvey(company, algolab, {
       ...typed,
-      question_1: 'choice_2',
-      question_2: '4321',
+      reply13: 'c16',
+      reply14: '4321',
       confidential,
     });
     assert.equal(saved.status, 303);
@@ -139,7 +141,7 @@ onPeople(
       results.questions.map((one) =>
         one.answers.map((own) => `${own.value}${own.confidential ? '*' : ''}`).join(),
       ),
-      ['13,6', '98765400*', '50000000', 'choice_2', '4321*'],
+      ['13,6', '98765400*', '50000000', 'c16', '4321*'],
     );
     assert.deepEqual(
       (await exported(lead, accepted, 'csv')).map((row) => [
@@ -152,14 +154,13 @@ onPeople(
         [answerStates.replaced.fr, '5'],
       ],
     );
-    const retyped = { 'question-2-label': 'Embauches prévues', 'question-2-type': 'text' };
-    assert.equal((await saveForm(lead, `${survey}/modifier`, retyped)).status, 422);
+    assert.equal((await saveForm(lead, `${survey}/modifier`, { year: '2025' })).status, 422);
     const edit = async (fields: Record<string, string>) =>
       (await lead.post(`${survey}/questionnaire`, { ...fields, once: `edit-${fields['act']}` })).status;
-    assert.equal(await edit({ act: 'remove', key: '2' }), 422);
+    assert.equal(await edit({ act: 'remove', key: '14' }), 422);
     assert.equal(await edit({ act: 'paste', list: '# Remarques', type: 'text' }), 200);
-    assert.equal(await edit({ act: 'columns', question_1: 'col_1' }), 200);
-    const question = await lead.get(`${survey}/questionnaire?question=2`);
+    assert.equal(await edit({ act: 'columns', question_13: 'col_1' }), 200);
+    const question = await lead.get(`${survey}/questionnaire?question=14`);
     const asked = await lead.send(question.form(editorWords.save), { labelFr: 'Stages', required: false });
     assert.equal(asked.status, 422);
     (await lead.send(asked.form(editorWords.save))).withStatus(200).shows('Embauches prévues', 'Stages');

@@ -7,7 +7,12 @@ import { checkColumns, confirmImport, judgeList, sendOwnFile } from '../../../te
 import { mailedTo } from '../../../test/harness/list-steps.ts';
 import { draftReport, reportCard } from '../../../test/harness/report-steps.ts';
 import { lastEntry, storedRow } from '../../../test/harness/stored.ts';
-import { answerSurvey, createSurvey, downloadLinks } from '../../../test/harness/survey-steps.ts';
+import {
+  addSurveyQuestions,
+  answerSurvey,
+  createSurvey,
+  downloadLinks,
+} from '../../../test/harness/survey-steps.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
@@ -26,8 +31,9 @@ async function start(world: World): Promise<{ lead: Visitor; survey: string; lin
   await confirmImport(lead, await judgeList(lead, 'Nom,Type\nAlgolab,PME\n'));
   await saveForm(lead, '/acteurs/algolab/contacts/nouveau', { email: 'a@exemple.invalid' });
   await lead.post('/territoire/colonnes/nouvelle', { nameFr: 'Projet', type: 'text', public: 'yes' });
-  const question = { 'question-1-label': 'Votre projet', 'question-1-column': 'col_1' };
-  const survey = await createSurvey(lead, { year: '2026', closesOn: '2027-02-28', ...question });
+  const survey = await createSurvey(lead, { year: '2026', closesOn: '2027-02-28' });
+  await addSurveyQuestions(lead, survey, { 'Votre projet': 'text' });
+  await lead.post(`${survey}/questionnaire`, { act: 'columns', question_13: 'col_1', once: 'link-project' });
   const [link = ''] = (
     await downloadLinks(lead, '/territoire/acteurs/selection/enquete?selection=tout')
   ).values();
@@ -94,7 +100,7 @@ onPeople(
     assert.deepEqual(await mailedTo(world, 'Enquête annuelle 2026'), ['a@exemple.invalid']);
     assert.equal((await lead.get(`${survey}/invitations`)).has('link', invitationWords.mailAll), false);
 
-    await answerSurvey(company, link, { headcount: '480', raised: '23,4 M€', question_1: 'zqprojet' });
+    await answerSurvey(company, link, { headcount: '480', raised: '23,4 M€', reply13: 'zqprojet' });
     const review = await lead.get(`${survey}/reponses/decision?selection=tout`);
     const form = (await lead.follow(review, answerWords.correct)).form(answerWords.saveCorrection);
     assert.equal((await lead.send(form, { headcount: 'douze' })).status, 422);
@@ -122,8 +128,8 @@ onPeople(
     const reissue = await lead.follow(await lead.get(`${survey}/invitations`), invitationWords.reissue);
     const [again = ''] = (await downloadLinks(lead, reissue.path)).values();
     await answerSurvey(company, again, {
-      question_1: '',
-      confidential: ['raised', 'question_1', 'headcount'],
+      reply13: '',
+      confidential: ['raised', 'question_13', 'headcount'],
     });
     const hidden = await accept(lead, survey);
     assert.deepEqual([await raised(world, 'public'), await raised(world, 'team')], [1_500_000, 2_340_000]);
@@ -175,7 +181,7 @@ onPeople('an old file brings back neither a corrected figure nor a confidential 
     headcount: '7325',
     turnover: '700000',
     raised: '4 M€',
-    question_1: 'zqprojet',
+    reply13: 'zqprojet',
   });
   assert.match(
     (await lead.get(`${survey}/reponses/decision?selection=tout`)).text,
@@ -193,7 +199,7 @@ onPeople('an old file brings back neither a corrected figure nor a confidential 
 
   const reissue = await lead.follow(await lead.get(`${survey}/invitations`), invitationWords.reissue);
   const [second = ''] = (await downloadLinks(lead, reissue.path)).values();
-  await answerSurvey(company, second, { confidential: ['headcount', 'turnover', 'question_1'] });
+  await answerSurvey(company, second, { confidential: ['headcount', 'turnover', 'question_13'] });
   await accept(lead, survey);
   const older = await preview(
     'Nom;Site;Effectif 2026;Projet;Thématiques\nAlgolab;algolab.example;7301;zqancien;',
@@ -203,15 +209,4 @@ onPeople('an old file brings back neither a corrected figure nor a confidential 
   assert.doesNotMatch((await company.get('/acteurs/algolab/chiffres')).text, old);
   assert.match((await lead.get('/acteurs/algolab/chiffres')).text, old);
   assert.deepEqual(await pathsShowing(world, /\b(?:7\s319|654\s?321|7\s325)\b|zqprojet/), []);
-});
-
-onPeople('a program removes a survey’s questions by blanking their rows', async (world) => {
-  const { lead, survey } = await start(world);
-  const questions = async () =>
-    (await storedRow(world, 'register.campaign'))['questionnaire'] as { items: unknown[] };
-  assert.equal((await saveForm(lead, `${survey}/modifier`, { title: 'Sans les lignes' })).status, 200);
-  assert.equal((await questions()).items.length, 1);
-  const blank = { 'question-1-label': '', 'question-1-type': '', 'question-1-column': '' };
-  assert.equal((await saveForm(lead, `${survey}/modifier`, blank)).status, 200);
-  assert.equal((await questions()).items.length, 0);
 });

@@ -156,17 +156,11 @@ function sourceRow<Row extends StoredActor>(
   row: Row,
 ): GridRow {
   const shownAs = source.shownAs?.(row);
-  const own = {
+  return {
     ...rowWith(visit, source.edited(row), fields),
     key: source.list.key(row),
     ...(shownAs && { shownAs }),
   };
-  // Earlier releases gave the main year's turnover under the key `turnover`.
-  const main = source.list.datedIds?.['turnover'] ?? '';
-  const turnover = own.cells[main];
-  if (turnover === undefined) return own;
-  const confidential = own.confidential?.flatMap((key) => (key === main ? [key, 'turnover'] : key));
-  return { ...own, cells: { ...own.cells, turnover }, ...(confidential && { confidential }) };
 }
 
 export async function gridBlock<Row extends StoredActor>(

@@ -51,17 +51,14 @@ onPeople('what is done in an actor’s own forms is in the history, and can be u
   assert.deepEqual(await findActor(world.ctx, 'algolab'), before);
   assert.deepEqual(await found('q=relance'), []);
 
-  await lead.submit(
-    await lead.post('/acteurs/algolab/archiver', { reason: 'Partie', _undo: 'yes' }),
-    words.undo.fr,
-  );
+  await lead.submit(await lead.post('/acteurs/algolab/archiver', { reason: 'Partie' }), words.undo.fr);
   await lead.submit(
     await saveForm(lead, '/acteurs/nouveau', { name: 'Cobalt', kind: 'sme', col_1: 'x' }),
     words.undo.fr,
   );
   assert.deepEqual(await listedNames(lead), ['Algolab', 'Bioxa']);
-  assert.equal((await lead.post('/acteurs/bioxa/archiver', {})).path, '/territoire/archives');
-  await lead.submit(await lead.post('/acteurs/bioxa/restaurer', { _undo: 'yes' }), words.undo.fr);
+  await lead.post('/acteurs/bioxa/archiver', {});
+  await lead.submit(await lead.post('/acteurs/bioxa/restaurer', {}), words.undo.fr);
   assert.deepEqual(await listedNames(lead), ['Algolab']);
 
   await saveForm(lead, edit, { col_1: 'beaucoup' });

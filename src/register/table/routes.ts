@@ -11,7 +11,6 @@ import { showHistory, undoForm } from './history.page.tsx';
 import { selectionLinksForm } from './links/selection.page.ts';
 import { actorTable } from './list.page.tsx';
 import { memberList, showMembers } from './members.page.tsx';
-import { showTable, viewDeletion, viewForm } from './table.page.tsx';
 import { figureVisibilityForm } from './visibility/figures.page.ts';
 
 const edit = those(registerPermissions, 'actor.edit');
@@ -30,13 +29,6 @@ export const tableRoutes: readonly Route[] = [
   ...form('/territoire/acteurs/selection/adhesion', edit, organisationsForm(tableSelection)),
   ...form('/territoire/acteurs/selection/archivage', edit, archiveForm),
   ...form('/territoire/archives/selection/restauration', edit, restorationForm),
-  ...form('/territoire/acteurs/vues/nouvelle', edit, viewForm),
-  at(
-    'POST',
-    '/territoire/acteurs/vues/suppression',
-    edit,
-    viewDeletion.postOn((visit) => showTable(visit)),
-  ),
   ...listRoutes(membersPath, { readers: edit, writers: edit, load: memberList }),
   ...form(`${membersPath}/selection/paiement`, edit, bulkForm('markPaid', memberList)),
   ...form(`${membersPath}/selection/renouvellement`, edit, bulkForm('renew', memberList)),

@@ -1,22 +1,13 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { refuse } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
-import type { ActScreens } from '#kit/forms/act-screens.tsx';
-import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { listView } from '#kit/lists/list-view.tsx';
-import { storedText, withParameters } from '#kit/lists/query.ts';
-import { withSelection } from '#kit/lists/rows.ts';
+import { withParameters } from '#kit/lists/query.ts';
 import { page } from '#kit/ui/page.tsx';
 import type { PageAction } from '#kit/ui/page-head.tsx';
 import { overviewWords } from '../company-facts/messages.ts';
 import type { OpenPanel } from '../core/panel.page.ts';
 import { registerPermissions } from '../core/permissions.ts';
-import { withdrawView } from '../saved-views/actions.ts';
-import { listViewForm } from '../saved-views/list-views.page.ts';
-import { readListViews } from '../saved-views/list-views.queries.ts';
-import { listViewWords, viewRefusals } from '../saved-views/messages.ts';
-import { actingOf } from './change.actions.ts';
 import { tablePath } from './change.rules.ts';
 import { gridData } from './grid-data.component.tsx';
 import { changeNotice } from './history.page.tsx';
@@ -62,32 +53,3 @@ export function newColumnAction({ viewer, lang }: Visit, view: string): PageActi
     may(viewer, registerPermissions, 'register.configure') && { path, label: tableWords.addColumn[lang] }
   );
 }
-
-/** /territoire/acteurs/vues/nouvelle: the released address of the form that every list now shares. */
-export const viewForm: ActScreens = listViewForm(async (visit) => {
-  const table = await actorTable(await withSelection(visit));
-  const query = storedText(table, table.query);
-  const teamId = actingOf(visit).organisationId;
-  return { teamId, path: tablePath, address: tablePath, query, hidden: { list: query } };
-});
-
-/** POST /territoire/acteurs/vues/suppression: released, and no page leads to it. */
-export const viewDeletion: DeclaredForm<{ readonly id: string }> = declareForm({
-  load: async (visit: Visit): Promise<{ readonly id: string }> => {
-    actingOf(visit);
-    return { id: (await visit.form()).text('view') };
-  },
-  form: ({ lang }, { id }) => ({
-    path: `${tablePath}/vues/suppression`,
-    hidden: { view: id },
-    button: listViewWords.delete[lang],
-  }),
-  act: async (visit, { id }) => {
-    const views = await readListViews(visit.ctx, { teamId: actingOf(visit).organisationId, path: tablePath });
-    return views.some((view) => view.id === id)
-      ? withdrawView(visit.ctx, id)
-      : refuse('ALREADY_DONE' as const);
-  },
-  refusals: viewRefusals,
-  back: () => tablePath,
-});

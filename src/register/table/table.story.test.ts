@@ -4,7 +4,14 @@ import { listWords } from '#kit/lists/messages.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { askLink } from '../../../test/harness/claim-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
-import { exported, mailedTo, openMail, rowNames, sendMail } from '../../../test/harness/list-steps.ts';
+import {
+  exported,
+  mailedTo,
+  openMail,
+  rowNames,
+  saveView,
+  sendMail,
+} from '../../../test/harness/list-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { rowsOf, save, undo } from '../../../test/harness/table-steps.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
@@ -170,9 +177,7 @@ onPeople('without scripts: filters, columns, views, exports, bulk actions and th
   assert.deepEqual(await names('tri=-commune'), ['Bioxa', 'Algolab', 'Cobalt']);
 
   const query = 'col_1-min=10&colonne=name&colonne=col_1';
-  const view = await lead.submit(await lead.get(`${table}/vues/nouvelle?${query}`), listWords.saveView.fr, {
-    [listViewWords.name.fr]: 'Gros cotisants',
-  });
+  const view = await saveView(lead, `${table}?${query}`, 'Gros cotisants');
   assert.equal(view.root.querySelector('.view-tabs [aria-current]')?.text, 'Gros cotisants');
   for (const format of ['xlsx', 'csv'] as const)
     assert.deepEqual(
@@ -181,8 +186,7 @@ onPeople('without scripts: filters, columns, views, exports, bulk actions and th
     );
   assert.doesNotMatch((await world.visitor().get('/vues')).text, /cotisants/);
   assert.doesNotMatch(JSON.stringify(await sqlOn(world, 'select data from journal.entry')), /cotisants|-min/);
-  const tab = view.root.querySelector('.view-tabs [aria-current]')?.attributes['href'] ?? '';
-  const left = await lead.post(`${table}/vues/suppression`, { view: tab.split('onglet=')[1] ?? '' });
+  const left = await lead.send((await lead.follow(view, listWords.editView)).form(listViewWords.delete));
   assert.deepEqual([left.status, left.root.querySelectorAll('.view-tabs a[href*=onglet]').length], [200, 0]);
 
   const open = (action: string, more = '') =>

@@ -4,11 +4,12 @@ import { deliverOutbox } from '#people/outbox/delivery.actions.ts';
 import { askLink, newestLink, openLink } from '../../../test/harness/claim-steps.ts';
 import { judgeList } from '../../../test/harness/import-steps.ts';
 import { importStockText } from '../../../test/harness/import-stock-text.ts';
-import { decide, itemKeys, openId, openItem, undo } from '../../../test/harness/inbox-steps.ts';
+import { decide, itemKeys, openItem, undo } from '../../../test/harness/inbox-steps.ts';
 import { runTask } from '../../../test/harness/scheduler.ts';
 import { stockCsv, unitColumns, unitRow } from '../../../test/harness/stock-files.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
+import { inboxRefusals } from '../inbox/messages.ts';
 
 const profile = '/acteurs/minalogic';
 const claimer = 'contact@minalogic.com';
@@ -33,11 +34,6 @@ async function filesWith(world: World, slug: string): Promise<string[]> {
     if (new RegExp(`/acteurs/${slug}\\b|(^|[",])${slug}[",]`, 'm').test(text)) held.push(kind);
   }
   return held;
-}
-
-/** Answers by the released form. */
-function answers(lead: Visitor, page: SeenPage, fields: Record<string, string>): Promise<SeenPage> {
-  return lead.post(`/acteurs/corrections/${openId(page)}`, fields);
 }
 
 story(
@@ -70,18 +66,11 @@ story(
     const asked = await openFirst(lead);
     assert.match(asked.text, /contact@minalogic\.com/);
     assert.match(asked.text, /Commune Grenoble \(38185\) Meylan \(38229\)/);
-    const incomplete = await answers(lead, asked, {
-      'answer-commune': 'refused',
-      'answer-website': 'accepted',
-    });
-    assert.equal(incomplete.status, 422);
-    assert.match(incomplete.text, /Saisissez le motif du refus/);
-    assert.match(incomplete.text, /Choisissez « Accepter » ou « Refuser »/, 'all faults at once');
-    const done = await answers(lead, asked, {
-      'answer-website': 'accepted',
-      'answer-other_names': 'accepted',
-      'answer-commune': 'refused',
-      'reason-commune': 'Le siège est resté à Grenoble.',
+    const incomplete = await decide(lead, asked, 'amend', { take: [] });
+    assert.deepEqual(incomplete.refusals(inboxRefusals), { take: 'NOTHING_TAKEN' });
+    const done = await decide(lead, asked, 'amend', {
+      take: ['website', 'other_names'],
+      reason: 'Le siège est resté à Grenoble.',
     });
     assert.deepEqual(itemKeys(done), []);
     assert.equal(await contacts(world), 0);
@@ -98,7 +87,7 @@ story(
     assert.match(box.text, /Site : accepté\..*|Autres noms : accepté/);
     assert.match(box.text, /Commune : refusé\. Motif : Le siège est resté à Grenoble\./);
 
-    await lead.post(`/acteurs/corrections/${openId(asked)}/annulation`, {});
+    await undo(lead, done);
     assert.match((await visitor.get(profile)).text, /Site https:\/\/www\.minalogic\.com/);
   },
 );
@@ -247,7 +236,7 @@ story(
     const asked = await openFirst(lead);
     assert.ok(!/<img src=x|<script>alert/.test(asked.body));
     assert.ok(!asked.body.includes('\u202e'));
-    await answers(lead, asked, { 'answer-name': 'accepted' });
+    await decide(lead, asked, 'accept');
     const shown = await visitor.get(profile);
     assert.ok(!shown.body.includes('<img src=x'));
     assert.match(shown.text, /Minalogic <img src=x/);
@@ -327,10 +316,10 @@ story('two of the team who answer at once answer once', async (world) => {
   const editor = await world.enter('mandate/territory-editor');
   const page = await openFirst(lead);
   const other = await openFirst(editor);
-  await answers(lead, page, { 'answer-website': 'refused', 'reason-website': 'Non.' });
-  const late = await answers(editor, other, { 'answer-website': 'accepted' });
-  assert.equal(late.status, 422);
-  assert.match(late.text, /Quelqu’un de l’équipe a répondu entre-temps/);
+  await decide(lead, page, 'refuse', { reason: 'Non.' });
+  const late = await decide(editor, other, 'accept');
+  assert.equal(late.status, 409);
+  assert.match(late.text, /a déjà traité cet élément/);
   assert.match((await visitor.get(profile)).text, /Site https:\/\/www\.minalogic\.com/);
 });
 
@@ -341,12 +330,12 @@ story(
     const form = await openLink(visitor, 'minalogic', claimer);
     await askLink(visitor, 'kalray', 'oubli@kalray.eu');
     await visitor.submit(form, 'Envoyer ces corrections', { Site: 'https://minalogic.eu' });
-    assert.match((await visitor.get('/acteurs/corrections')).path, /^\/connexion/);
-    assert.equal((await (await world.enter('mandate/expert')).get('/acteurs/corrections')).status, 403);
+    assert.match((await visitor.get('/territoire/a-traiter')).path, /^\/connexion/);
+    assert.equal((await (await world.enter('mandate/expert')).get('/territoire/a-traiter')).status, 403);
     for (const file of ['/acteurs.csv', '/acteurs.json', '/journal'])
       assert.doesNotMatch(await (await visitor.raw(file)).text(), /contact@minalogic|oubli@kalray/, file);
     const lead = await team(world);
-    await answers(lead, await openFirst(lead), { 'answer-website': 'accepted' });
+    await decide(lead, await openFirst(lead), 'accept');
     assert.equal(await contacts(world), 1, 'who did nothing waits for the end of the link');
     await deliverOutbox(world.ctx, { send: async () => {} });
     world.at('2026-12-05T09:00:00Z');
@@ -387,23 +376,3 @@ story('an accepted value shows, unless the team leaves it to the rule of sources
   await decide(lead, await openFirst(lead), 'accept');
   assert.match((await visitor.get(profile)).text, /Site https:\/\/minalogic\.org/);
 });
-
-story(
-  'a blank removes a value on the filled-in form, and nothing in a post of an earlier release',
-  async (world) => {
-    const visitor = world.visitor();
-    const first = await openLink(visitor, 'minalogic', claimer);
-    await visitor.post(first.path, { asks: 'corrects', website: '', other_names: 'MNL' });
-    world.at('2026-11-23T10:00:00Z');
-    await visitor.submit(await openLink(visitor, 'minalogic', claimer), 'Envoyer ces corrections', {
-      Site: '',
-    });
-    const { rows } = await sql`select field, after from register.correction_field order by field`.execute(
-      world.parts.database,
-    );
-    assert.deepEqual(rows, [
-      { field: 'other_names', after: 'MNL' },
-      { field: 'website', after: { not: null } },
-    ]);
-  },
-);

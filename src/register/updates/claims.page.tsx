@@ -26,7 +26,7 @@ import { type ClaimRefusal, requestClaim, type SendFault, sendCorrection } from 
 import { claimWords } from './claims.messages.ts';
 import { ownDomain } from './claims.rules.ts';
 import { type ClaimFound, findClaim } from './corrections.queries.ts';
-import { filledForm, type PageAnswers, type PageContent, pageAnswersOf } from './page-answers.rules.ts';
+import { type PageAnswers, type PageContent, pageAnswersOf } from './page-answers.rules.ts';
 import { pageFields, reasonField } from './page-fields.component.ts';
 
 const noStore = { 'cache-control': 'private, no-store' };
@@ -162,7 +162,6 @@ const correction = requestForm(
   (lang, actor) => ({
     intro: claimWords.correctText[lang],
     saved: actor && pageAnswersOf(actor),
-    hidden: filledForm,
     button: claimWords.send[lang],
   }),
 );

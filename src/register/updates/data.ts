@@ -21,7 +21,7 @@ export const updatesData: DataDeclaration = {
     },
     'register.claim_message': {},
     'register.correction': {
-      page: "'/acteurs/corrections/' || id",
+      page: "'/territoire/a-traiter?origine=corrections&fiche=corrections.' || id",
       plain: 'kind',
       text: 'reason',
       merge: { actor_id: 'survivor' },

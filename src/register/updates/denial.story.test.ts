@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { openLink } from '../../../test/harness/claim-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
-import { decide, openId, openItem, undo } from '../../../test/harness/inbox-steps.ts';
+import { decide, openItem, undo } from '../../../test/harness/inbox-steps.ts';
 import { SeenPage, type Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 
@@ -24,10 +24,6 @@ async function ask(
 
 function openFirst(lead: Visitor): Promise<SeenPage> {
   return openItem(lead, 'corrections');
-}
-
-function answers(lead: Visitor, page: SeenPage, fields: Record<string, string>): Promise<SeenPage> {
-  return lead.post(`/acteurs/corrections/${openId(page)}`, fields);
 }
 
 async function json(visitor: Visitor, slug: string): Promise<Record<string, unknown>> {
@@ -86,9 +82,9 @@ story(
     world.at('2026-11-24T09:00:00Z');
     const visitor = world.visitor();
     const form = await openLink(visitor, 'minalogic', 'contact@minalogic.com');
-    await ask(visitor, form, {}, [['website', 'https://www.minalogic.com']]);
+    await ask(visitor, form, { website: '' }, []);
     const early = await team(world);
-    await answers(early, await openFirst(early), { 'answer-website': 'accepted' });
+    await decide(early, await openFirst(early), 'accept');
     const later = { source: { title: 'Annuaire de décembre', readOn: '2026-12-01' } };
     world.at('2026-12-02T09:00:00Z');
     const lead = await team(world);
@@ -138,34 +134,17 @@ story('of several other names one goes and one comes, each answered apart', asyn
   assert.match((await visitor.get('/acteurs?q=GIFT')).text, /Linksium/);
 });
 
-story(
-  'a value and a box of one fact are too many, what was typed stays, and a refusal changes nothing',
-  async (world) => {
-    world.at('2026-11-24T09:00:00Z');
-    const visitor = world.visitor();
-    const form = await openLink(visitor, 'minalogic', 'contact@minalogic.com');
-    const box = [['website', 'https://www.minalogic.com']] as const;
-    const both = await ask(visitor, form, { website: 'https://minalogic.eu' }, box);
-    assert.equal(both.status, 422);
-    assert.match(both.text, /Saisissez une autre valeur ou cochez la case, mais pas les deux/);
-    assert.match(both.body, /value="https:\/\/minalogic\.eu"/);
-    const moved = await ask(visitor, form, {}, [
-      ['website', 'https://ailleurs.invalid'],
-      ['name', 'Minalogic'],
-    ]);
-    assert.equal(moved.status, 422, 'what is not shown is not taken off, and a body keeps a name');
-    assert.match(moved.text, /Vous n’avez rien modifié/);
-    await ask(visitor, form, {}, [...box, ['layer', 'transversal'], ['commune', '38185']]);
-    const lead = await team(world);
-    await answers(lead, await openFirst(lead), {
-      'answer-website': 'refused',
-      'reason-website': 'Le site répond.',
-      'answer-layer': 'refused',
-      'reason-layer': 'Non.',
-      'answer-commune': 'accepted',
-    });
-    const page = await visitor.get('/acteurs/minalogic');
-    assert.match(page.text, /Site https:\/\/www\.minalogic\.com/);
-    assert.match(page.text, /Commune non connue/);
-  },
-);
+story('only what is shown can be removed, and a refused removal changes nothing', async (world) => {
+  world.at('2026-11-24T09:00:00Z');
+  const visitor = world.visitor();
+  const form = await openLink(visitor, 'minalogic', 'contact@minalogic.com');
+  const moved = await ask(visitor, form, {}, [['other_names', 'Ailleurs']]);
+  assert.equal(moved.status, 422);
+  assert.match(moved.text, /Vous n’avez rien modifié/);
+  await ask(visitor, form, { website: '', layer: '', commune: '' }, []);
+  const lead = await team(world);
+  await decide(lead, await openFirst(lead), 'amend', { take: ['commune'], reason: 'Le site répond.' });
+  const page = await visitor.get('/acteurs/minalogic');
+  assert.match(page.text, /Site https:\/\/www\.minalogic\.com/);
+  assert.match(page.text, /Commune non connue/);
+});

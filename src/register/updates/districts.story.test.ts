@@ -14,7 +14,6 @@ import {
   unitColumns,
   unitRow,
 } from '../../../test/harness/stock-files.ts';
-import { storedRow } from '../../../test/harness/stored.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 import { foldStoredDistricts } from '../actors/districts.actions.ts';
 import { enterFacts } from '../actors/values.actions.ts';
@@ -26,7 +25,7 @@ import { listProposals } from './proposals.queries.ts';
 const siren = '200040715';
 const profile = '/acteurs/grenoble-alpes-metropole';
 const name = 'Grenoble-Alpes Métropole';
-const path = '/acteurs/propositions';
+const path = '/territoire/a-traiter?origine=sirene';
 const team = (world: World) => world.enter('mandate/territory-editor');
 
 async function headOfficeIn(world: World, code: string, town: string, publishedOn: string) {
@@ -137,9 +136,6 @@ story(
     const editor = await team(world);
     const page = await editor.get(path);
     assert.deepEqual(itemKeys(page), []);
-    const { id } = await storedRow(world, 'register.reference_decision', {});
-    await editor.post(`${path}/${id}/annulation`, {});
-    assert.deepEqual(await storedCommune(world), ['Grenoble', '38185'], 'the answer can still be undone');
   },
 );
 

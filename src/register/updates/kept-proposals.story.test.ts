@@ -11,7 +11,7 @@ import { keptProposals, listProposals } from './proposals.queries.ts';
 // SIREN of actors of the example; what is said of them here is invented.
 const metro = '200040715';
 const grain = '423244300';
-const path = '/acteurs/propositions';
+const path = '/territoire/a-traiter?origine=sirene';
 const ceased = (siren: string): UnitCells => ({
   siren,
   etatAdministratifUniteLegale: 'C',

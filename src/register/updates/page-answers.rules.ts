@@ -20,9 +20,6 @@ export interface PageContent {
   readonly links: readonly string[];
 }
 
-/** The hidden field by which a blank removes a value. Without it, a blank changes nothing, as released programs expect. */
-export const filledForm = { filled: 'yes' } as const;
-
 const linksMax = 5;
 const linkLengthMax = 300;
 
@@ -76,21 +73,20 @@ export function readPageEdit(
   page: PageContent,
   perimeter: readonly string[],
 ): PageEdit {
-  const isFilled = answerText(answers, 'filled') === filledForm.filled;
   const shown = pageAnswersOf(page);
-  const isEmptied = (field: string): boolean => isFilled && Boolean(shown[field]) && answers[field] === '';
+  const isEmptied = (field: string): boolean => Boolean(shown[field]) && answers[field] === '';
   const text = (field: string): string => {
     const typed = answerText(answers, field);
     const isOtherTown = field === 'commune' && answerText(answers, 'postcode') !== '';
     const isKept = field in shown && cleanCell(typed).text === cleanCell(shown[field] ?? '').text;
-    return isFilled && isKept && !isOtherTown ? '' : typed;
+    return isKept && !isOtherTown ? '' : typed;
   };
   const removed = (field: string): readonly string[] =>
     isEmptied(field)
       ? (page.facts.get(field as ActorField) ?? []).map(removalOf)
       : [answers[`remove-${field}`] ?? []].flat();
   const read = readCorrection(text, page.facts, removed, perimeter);
-  const links = isFilled ? readLinks(answerText(answers, 'links'), page.links) : { changes: [], faults: [] };
+  const links = readLinks(answerText(answers, 'links'), page.links);
   const emptied = correctableFields
     .filter((field) => !mayBeRemoved(field) && isEmptied(field))
     .map((field): CorrectionFault => ({ field, code: field === 'name' ? 'NAME_INVALID' : 'CODE_UNKNOWN' }));

@@ -31,7 +31,7 @@ function valueQuestion(field: CorrectableField, hint?: Said | string): FormField
   return mayBeRemoved(field) ? asked.optional().asText() : asked.asText();
 }
 
-/** Only a field with several values has boxes on the page. A post may send them for any field. */
+/** Only a field with several values has boxes. */
 function removalBoxes(field: CorrectableField, shown: ShownFacts): FormField<readonly string[]> {
   const contents = addsUp(field) ? (shown.get(field) ?? []) : [];
   const boxes = ask.several(claimWords.toRemove, contents, (one, lang) => ({
@@ -43,7 +43,7 @@ function removalBoxes(field: CorrectableField, shown: ShownFacts): FormField<rea
     .askedIf(contents.length > 0)
     .asText()
     .map<readonly string[]>(
-      (text) => (addsUp(field) ? text.split('\n') : [text]),
+      (text) => text.split('\n'),
       (ticked) => ticked.join('\n'),
     );
 }
@@ -85,10 +85,7 @@ export function pageFields(
     ...otherField('domains', shown, lang, sectors && claimWords.ownSectors[lang](sectors)),
     ...otherField('layer', shown, lang, layerHint[lang]),
     ...ask.section(claimWords.more, folded, { kind: 'group', folded: 'always' }),
-    ...Object.fromEntries(mainFields.map((field) => [`remove-${field}`, removalBoxes(field, shown)])),
     ...(use === 'claim' && { reason: reasonField(claimWords.reason) }),
-    filled: ask.hidden(),
-    fields: ask.hidden(),
   };
   return ask.group<PageAnswers>(fields);
 }

@@ -22,7 +22,7 @@ import type { Reader } from '../core/territory.queries.ts';
 import type { LivingTables } from '../model/tables.ts';
 import type { Answer } from '../model/updates.rules.ts';
 import { editionSource } from '../sources/reference.rules.ts';
-import { carriedUnits, fingerprintOf, listProposals, missingReadings } from './proposals.queries.ts';
+import { carriedUnits, listProposals, missingReadings } from './proposals.queries.ts';
 import { mayAccept, type Proposal, type UnitReading } from './proposals.rules.ts';
 
 export interface DecisionOrigin {
@@ -141,7 +141,7 @@ export async function readReference(
   });
 }
 
-export type DecideRefusal = Repeated | 'NOTHING_TICKED' | 'PROPOSAL_MOVED' | 'END_UNKNOWN';
+export type DecideRefusal = Repeated | 'PROPOSAL_MOVED' | 'END_UNKNOWN';
 
 interface Answered {
   readonly proposals: readonly Proposal[];
@@ -151,16 +151,15 @@ interface Answered {
 }
 
 export interface GivenDecision {
-  readonly answer: Answer;
-  /** The keys of those ticked; or all the changes of nomenclature, as they were counted. */
-  readonly which: { readonly keys: readonly string[] } | { readonly recodedSeen: string };
+  readonly answer: Exclude<Answer, 'later'>;
+  readonly keys: readonly string[];
   readonly shown: 'chosen' | 'by rule';
   readonly once: string;
 }
 
 /**
  * Answers what the reference says otherwise, one or several in one act: accepted, a value enters with the edition as its source;
- * refused, it is not asked again until the reference says something else; later, it waits apart. What is decided is what was read:
+ * refused, it is not asked again until the reference says something else. What is decided is what was read:
  * when one of them moved since, nothing is.
  */
 export async function decideProposals(
@@ -177,7 +176,7 @@ export async function decideProposals(
     events: ({ proposals }) => eventsOf(proposals, given),
     work: async (tx) => {
       await holdValues(tx);
-      const asked = await askedFor({ ...ctx, db: tx }, given.which);
+      const asked = await askedFor({ ...ctx, db: tx }, given.keys);
       if (!asked.ok) return asked;
       const proposals = asked.value;
       if (given.answer === 'accepted' && !proposals.every(mayAccept)) return refuse('END_UNKNOWN');
@@ -194,18 +193,12 @@ export async function decideProposals(
 
 async function askedFor(
   { db, territory }: Reader,
-  which: GivenDecision['which'],
+  asked: readonly string[],
 ): Promise<Result<readonly Proposal[], DecideRefusal>> {
-  if ('recodedSeen' in which) {
-    const proposals = await listProposals(db, null, territory);
-    const recoded = proposals.filter((one) => one.kind === 'recoded');
-    return fingerprintOf(recoded) === which.recodedSeen ? ok(recoded) : refuse('PROPOSAL_MOVED');
-  }
-  if (which.keys.length === 0) return refuse('NOTHING_TICKED');
-  const actors = [...new Set(which.keys.map((key) => key.slice(0, 36)))];
+  const actors = [...new Set(asked.map((key) => key.slice(0, 36)))];
   if (!actors.every(isId)) return refuse('PROPOSAL_MOVED');
   const proposals = await listProposals(db, actors, territory);
-  const keys = new Set(which.keys);
+  const keys = new Set(asked);
   const ticked = proposals.filter((one) => keys.has(one.key));
   return ticked.length === keys.size ? ok(ticked) : refuse('PROPOSAL_MOVED');
 }

@@ -1,5 +1,4 @@
 import { sql } from 'kysely';
-import { sha256 } from '#kit/base/ids.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { compareTexts, replaceRows } from '#kit/cache/sorted-rows.ts';
 import type { ReadDb } from '#kit/db/database.ts';
@@ -156,11 +155,6 @@ export function missingReadings(carried: CarriedUnit, unit: Met['unit']) {
   return firstReadings(unit, masked).filter(
     (one) => !carried.readings.some((read) => read.aspect === one.aspect),
   );
-}
-
-/** The fingerprint of proposals that were shown together: what is accepted at once is what was counted. */
-export function fingerprintOf(proposals: readonly Proposal[]): string {
-  return sha256(proposals.map((one) => one.key).join('\n'));
 }
 
 export interface ProposalsNow {

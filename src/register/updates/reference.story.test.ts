@@ -16,12 +16,12 @@ import {
 import { storedRow } from '../../../test/harness/stored.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
-import { fingerprintOf, keptProposals } from './proposals.queries.ts';
+import { keptProposals } from './proposals.queries.ts';
 
 // SIREN of actors of the example; what is said of them here is invented.
 const metro = '200040715';
 const grain = '423244300';
-const path = '/acteurs/propositions';
+const path = '/territoire/a-traiter?origine=sirene';
 const team = (world: World) => world.enter('mandate/territory-editor');
 
 type Edition = { units: readonly UnitCells[]; shops?: readonly EstablishmentCells[]; on: string };
@@ -85,34 +85,24 @@ story(
   },
 );
 
-story(
-  'what is refused is not asked again while the reference says the same; put off, it waits apart',
-  async (world) => {
-    const closed = (on: string) => [{ siren: metro, etatAdministratifUniteLegale: 'C', dateDebut: on }];
-    await edition(world, { units: closed('2026-06-30'), on: '2026-11-01' });
-    const editor = await team(world);
-    const key = (await keptProposals(world.ctx)).proposals[0]?.key;
-    const off = await editor.post(path, { one: `later ${key}` });
-    assert.deepEqual(itemKeys(off), []);
-    const refused = await decide(editor, await open(editor, 'vue=de-cote'), 'refuse');
-    assert.deepEqual(itemKeys(refused), []);
-    await edition(world, {
-      units: closed('2026-06-30').map((one) => ({ ...one, sigleUniteLegale: 'X' })),
-      on: '2026-12-01',
-    });
-    assert.deepEqual(itemKeys(await editor.get(path)), []);
-    await edition(world, { units: closed('2026-09-30'), on: '2027-01-01' });
-    const again = await open(editor);
-    assert.match(again.text, /cessée le 30 septembre 2026/);
-    assert.match((await undo(editor, refused)).text, /Décision annulée/);
-    await undo(editor, await decide(editor, await open(editor), 'amend', { active_until: '15/09/2026' }));
-    assert.equal(
-      (await keptProposals(world.ctx)).proposals[0]?.to,
-      '2026-09-30',
-      'both dates were withdrawn',
-    );
-  },
-);
+story('what is refused is not asked again while the reference says the same', async (world) => {
+  const closed = (on: string) => [{ siren: metro, etatAdministratifUniteLegale: 'C', dateDebut: on }];
+  await edition(world, { units: closed('2026-06-30'), on: '2026-11-01' });
+  const editor = await team(world);
+  const refused = await decide(editor, await open(editor), 'refuse');
+  assert.deepEqual(itemKeys(refused), []);
+  await edition(world, {
+    units: closed('2026-06-30').map((one) => ({ ...one, sigleUniteLegale: 'X' })),
+    on: '2026-12-01',
+  });
+  assert.deepEqual(itemKeys(await editor.get(path)), []);
+  await edition(world, { units: closed('2026-09-30'), on: '2027-01-01' });
+  const again = await open(editor);
+  assert.match(again.text, /cessée le 30 septembre 2026/);
+  assert.match((await undo(editor, refused)).text, /Décision annulée/);
+  await undo(editor, await decide(editor, await open(editor), 'amend', { active_until: '15/09/2026' }));
+  assert.equal((await keptProposals(world.ctx)).proposals[0]?.to, '2026-09-30', 'both dates were withdrawn');
+});
 
 story(
   'a name is told to change only after it was read once; the new one is found by search',
@@ -243,10 +233,7 @@ story(
     const page = await open(later);
     assert.match(page.text, /Passage à une autre nomenclature/);
     assert.match(page.text, /62\.01Z NAF rév\. 2/);
-    const recoded = fingerprintOf((await keptProposals(world.ctx)).proposals);
-    const released = await later.post(path, { answer: 'recoded', recoded });
-    assert.deepEqual(itemKeys(released), []);
-    await later.post(`${path}/${/lot=([\w-]+)/.exec(released.path)?.[1]}/annulation`, { n: '2' });
+    await undo(later, await decideAll(later, 'origine=sirene&type=recoded', 'accept'));
     const done = await decideAll(later, 'origine=sirene&type=recoded', 'accept');
     const both = await later.get('/acteurs/grenoble-alpes-metropole');
     assert.match(both.text, /62\.10Y NAF 2025.*62\.01Z NAF rév\. 2/, 'both codes are readable');
@@ -263,9 +250,6 @@ story(
     assert.doesNotMatch(before.text, /62\.10Y/);
     assert.match(done.text, /Accepté : 2 éléments/);
     assert.deepEqual(itemKeys(done), []);
-    const forced = await later.post(path, { answer: 'recoded', recoded, once: 'une-autre-cle' });
-    assert.equal(forced.status, 422);
-    assert.match(forced.text, /Une de ces propositions a changé/);
   },
 );
 
@@ -290,7 +274,7 @@ story('a unit that opposes leaves a trace without what is masked', async (world)
   assert.doesNotMatch(rows[0]?.all ?? 'GAMSECRET', /GAMSECRET/);
 });
 
-story('two people who answer at once answer once; nothing ticked is told', async (world) => {
+story('two people who answer at once answer once', async (world) => {
   await edition(world, {
     units: [{ siren: metro, etatAdministratifUniteLegale: 'C', dateDebut: '2026-06-30' }],
     on: '2026-11-01',
@@ -304,9 +288,6 @@ story('two people who answer at once answer once; nothing ticked is told', async
   assert.equal(late.status, 409);
   assert.match(late.text, /a déjà traité cet élément.*n’a pas été enregistrée/);
   assert.doesNotMatch((await world.visitor().get('/acteurs/grenoble-alpes-metropole')).text, /30 juin 2026/);
-  const none = await lead.post(path, { answer: 'accepted', once: 'une-cle-de-plus' });
-  assert.equal(none.status, 422);
-  assert.match(none.text, /Aucune ligne n’est cochée/);
 });
 
 story('undoing an accepted move brings back the town that the team had chosen', async (world) => {

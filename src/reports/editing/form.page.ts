@@ -100,7 +100,7 @@ function textField(key: SectionKey, lang: Lang): FormField<Said> {
   return ask.group(key === 'introduction' ? both : ask.section(title, both, { kind: 'group', folded: true }));
 }
 
-/** A list for each place. A post of an earlier release has none of them, and keeps `stored`. */
+/** A list for each place. */
 function headlinesField(lang: Lang): FormField<readonly string[]> {
   const places = Array.from({ length: headlinesMax }, (_, rank) => rank);
   const nameOf = (rank: number): string => `headline-${rank + 1}`;

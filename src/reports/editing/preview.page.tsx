@@ -62,7 +62,7 @@ const previewPath = ({ params }: Visit): string => `${teamPath}/${params['year']
 /** In the address of the question: the version of the content that was previewed. */
 const askParameter = 'publier';
 
-/** The preview's button, which leads to the question and writes nothing. A post without its `step` publishes at once. */
+/** The preview's button, which leads to the question and writes nothing. */
 const publishButton: DeclaredForm<Preview | null> = fieldForm({
   load: async (visit): Promise<Preview | null> => {
     await teamReports(visit);
@@ -74,8 +74,6 @@ const publishButton: DeclaredForm<Preview | null> = fieldForm({
     hidden: { seen: versionOf(preview) },
     button: {
       label: editWords.publish[visit.lang],
-      name: 'step',
-      value: 'ask',
       blocked: preview?.content.sections.length === 0 ? editRefusals.REPORT_EMPTY[visit.lang] : undefined,
     },
   }),
@@ -97,7 +95,7 @@ const publicationForm = memoize(
         path: previewPath(visit),
         intro: (isCorrection(preview) ? editWords.correctionHint : publishWords.frozen)[visit.lang],
         hidden: { seen: visit.url.searchParams.get(askParameter) ?? versionOf(preview) },
-        button: publishWords.confirm[visit.lang],
+        button: { label: publishWords.confirm[visit.lang], name: 'step', value: 'publish' },
         beside: <a href={visit.href(previewPath(visit))}>{publishWords.cancel[visit.lang]}</a>,
       }),
       act: async (visit, preview, { values: { reason, seen }, once }) => {
@@ -199,8 +197,8 @@ export function showPreview(labelMeasures: LabelMeasures): Screen {
 /** POST /territoire/rapports/:year */
 export function postPublication(labelMeasures: LabelMeasures): Screen {
   return byField('step', {
-    ask: publishButton.postOn(showPreview(labelMeasures)),
-    '': publicationForm(labelMeasures).postOn((visit, preview) =>
+    '': publishButton.postOn(showPreview(labelMeasures)),
+    publish: publicationForm(labelMeasures).postOn((visit, preview) =>
       askToPublish(visit, preview, labelMeasures),
     ),
   });

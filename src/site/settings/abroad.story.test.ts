@@ -5,7 +5,7 @@ import { abroadWords } from '#register/public.ts';
 import { publicPath } from '#register/submissions/form.page.tsx';
 import { submissionWords } from '#register/submissions/messages.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
-import { decideAll } from '../../../test/harness/inbox-steps.ts';
+import { decide, decideAll, openItem } from '../../../test/harness/inbox-steps.ts';
 import { setUpWith } from '../../../test/harness/site-steps.ts';
 import { storedRow } from '../../../test/harness/stored.ts';
 import { onEmpty, onPeople } from '../../../test/harness/world.ts';
@@ -45,14 +45,7 @@ onPeople('public forms read a town in the territory’s country', async (world) 
     const answers = { name, commune, kind: 'startup', author: 'Ana', email: `ana${rank}@exemple.invalid` };
     (await visitor.send(forms[rank % 2] ?? assert.fail(), answers)).withStatus(200);
   }
-  const { id } = await storedRow(world, 'register.submission', { email: 'ana0@exemple.invalid' });
-  await team.post(`/territoire/demandes/${id}`, {
-    name: 'Aito',
-    kind: 'startup',
-    commune: 'Laval, Canada',
-    author: 'Ana',
-    email: 'ana0@exemple.invalid',
-  });
+  await decide(team, await openItem(team, 'ajouts', 'q=Aito'), 'amend', { commune: 'Laval, Canada' });
   await decideAll(team, 'origine=ajouts', 'accept');
   for (const [name, [, expected]] of Object.entries(towns)) {
     const { commune_code, city, country } = await storedRow(world, 'register.actor', { name });

@@ -130,7 +130,7 @@ export const toolActions: Readonly<Record<string, readonly Action[]>> = {
       words: 'historique erreur mistake',
     },
     {
-      path: '/acteurs/doublons',
+      path: '/territoire/a-traiter?origine=doublons',
       label: { fr: 'Fusionner les doublons', en: 'Merge duplicates' },
       words: 'organisation fiche deux fois même same',
     },

@@ -185,7 +185,6 @@ export const undoneElsewhere: readonly Exemption[] = [
   [
     'src/register/discovery/discovery.story.test.ts',
     'an offline server takes a file; a dismissed proposal stays dismissed',
-    '/territoire/propositions/annulation',
     'findings.undone',
   ],
   [
@@ -203,11 +202,6 @@ export const undoneElsewhere: readonly Exemption[] = [
     'a follow-up is planned in the panel, then logged, postponed and',
     '/territoire/acteurs undo',
     '/territoire/rappels undo',
-  ],
-  [
-    'src/register/introductions/introductions.story.test.ts',
-    'a visitor uses the single company’s form; the team forwards or',
-    '/territoire/mises-en-relation/annulation',
   ],
   [
     'src/register/matching/match.story.test.ts',
@@ -234,7 +228,6 @@ export const undoneElsewhere: readonly Exemption[] = [
   [
     'src/register/submissions/submissions.story.test.ts',
     'a company asks to be listed; the team accepts, undoes, attaches or',
-    '/territoire/demandes/annulation',
     'submissions.undone',
   ],
   [
@@ -252,13 +245,7 @@ export const undoneElsewhere: readonly Exemption[] = [
   [
     'src/register/updates/claim.story.test.ts',
     'an actor corrects its profile: link, old beside new, answer field by',
-    '/acteurs/corrections/:id/annulation',
     'correction.undone',
-  ],
-  [
-    'src/register/updates/reference.story.test.ts',
-    'undoing an accepted move brings back the town that the team had chosen',
-    '/acteurs/propositions/:id/annulation',
   ],
   [
     'src/register/updates/review.story.test.ts',

@@ -12,11 +12,9 @@ import { allItems, answerTypes, type Item, isFile, limits, type Questionnaire } 
 import { evaluateFilling, type Filling, openFilling } from '../filling.ts';
 import { fillingQuestion, siretNote } from '../filling-view.tsx';
 import {
-  asksFollow,
   followAnswer,
   followQuestion,
   followRefusals,
-  mayAskFollow,
   type Rewording,
   unansweredFollows,
   withProposedAnswers,
@@ -100,7 +98,7 @@ function replacedItems({
   posted,
 }: Targeted<Editing>): Rewording[] {
   const item = locate(questionnaire, target.key)?.item;
-  if (!posted || !mayAskFollow(posted) || !item || !('required' in item)) return [];
+  if (!posted || !item || !('required' in item)) return [];
   const answered = published ? locate(published, item.key)?.item : isAnswered && item;
   const now = (posted.text('labelFr') || posted.text('labelEn')).slice(0, limits.label);
   if (!answered || now === '' || [item, answered].some(({ label }) => isSlightChange(label.fr, now)))
@@ -143,8 +141,6 @@ export function itemForm<Thing extends Editing>(owner: EditorOwner<Thing>): Decl
           kind,
           key,
           parent: parent ?? '',
-          ...asksFollow,
-          ...(thing.hasJury && { juryAsked: 'yes' }),
         },
         questions: [
           ...replacedItems(thing).map((one) => followQuestion(one, editorWords.followHint, lang)),

@@ -288,11 +288,10 @@ export function itemValues(
 
 type Common = Pick<QuestionItem, 'key' | 'label' | 'hint' | 'when' | 'required' | 'hiddenFromJury'>;
 
-/** A form without the box keeps the setting. A box left empty stores nothing, so the item is not marked as changed. */
+/** A box left empty stores nothing, so the item is not marked as changed. */
 function readJurySetting(read: EditorReader, label: Said, held: Item | undefined): boolean | undefined {
   const chosen = held && 'hiddenFromJury' in held ? held.hiddenFromJury : undefined;
   const isTicked = read.has('hiddenFromJury');
-  if (!isTicked && !read.has('juryAsked')) return chosen;
   const wasOn = (held !== undefined && jurySetting(held)) || namesBankDetails(label.fr, label.en);
   return isTicked || wasOn || chosen !== undefined ? isTicked : undefined;
 }
@@ -383,7 +382,7 @@ function readBudget(
 export function withItem(
   form: Form,
   target: ItemTarget,
-  { questionnaire, ownFields, lang }: Setting,
+  { questionnaire, ownFields, lang, hasJury }: Setting,
 ): Edited {
   const { kind, parent } = target;
   const found = locate(questionnaire, target.key);
@@ -396,7 +395,7 @@ export function withItem(
     hint: read.optionalSaid('hint', limits.text),
     when: parent ? undefined : readCondition(read, testableFields(questionnaire.items, ownFields)),
   };
-  const hiddenFromJury = readJurySetting(read, base.label, held);
+  const hiddenFromJury = hasJury ? readJurySetting(read, base.label, held) : undefined;
   const common = {
     ...base,
     required: read.has('required'),

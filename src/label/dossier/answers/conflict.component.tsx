@@ -49,8 +49,6 @@ export function AnswerConflict(props: AnswerConflictProps): VNode {
   const [w, m] = [inLang(dossierWords, lang), inLang(mergeWords, lang)];
   const hidden = {
     version: String(theirs?.version ?? 0),
-    syntax: '2',
-    merge: 'yes',
     ready: mine.isReady ? 'yes' : '',
   };
   const texts = { base: base.text, mine: mine.text, theirs: editableText(theirs) };

@@ -4,6 +4,7 @@ import { FormView } from '#kit/forms/form-view.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import type { SavedAnswer } from '../draft.queries.ts';
 import type { EarlierAnswers } from './earlier.queries.ts';
+import { editableText } from './rules.ts';
 import { AnswerText } from './text.component.tsx';
 
 /** Passages of the last file that the organisation deposited, proposed beside a question. */
@@ -59,8 +60,8 @@ export function EarlierPassages({ visit, path, question, saved, earlier }: Props
             path,
             hidden: {
               version: String(saved?.version ?? 0),
-              text: same.rich?.text ?? same.text,
-              ...(same.rich && { syntax: '2', reused: 'yes' }),
+              text: same.rich?.text ?? editableText({ text: same.text }),
+              ...(same.rich && { reused: 'yes' }),
             },
             button: { label: w.take, kind: 'secondary', name: 'act', value: 'save' },
           }}

@@ -8,9 +8,7 @@ import { photoBytesMax } from '#kit/files/photo-upload.ts';
 import { mergeByChoice, mergeTexts, withBothEdits } from '#kit/formats/merge-texts.ts';
 import { autosaveWords } from '#kit/forms/autosave.messages.ts';
 import type { Autosaved } from '#kit/forms/autosave.ts';
-import { acceptsJson } from '#kit/forms/declare-form.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
-import { json } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -25,9 +23,7 @@ import { WaiverNote } from '../../candidatures/waiver.component.tsx';
 import { listWaivers, type Waiver } from '../../candidatures/waivers.queries.ts';
 import { Cited } from '../../core/citation.component.tsx';
 import { dossierWords } from '../../core/dossier.messages.ts';
-import { savedAnswer } from '../../core/saved-answer.page.ts';
 import { assetsOf } from '../../model/rich-answer.rules.ts';
-import { plainAnswer } from '../../model/rich-answer-text.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import { findAnswer, findAnswerText, findRevision, type SavedAnswer } from '../draft.queries.ts';
 import { embedWords } from '../embeds/messages.ts';
@@ -58,8 +54,6 @@ interface Answering {
   readonly saved: SavedAnswer | null;
   /** That of the text which the writer was shown. A refused form keeps it, and meets the conflict when it is sent again. */
   readonly version: string;
-  /** False for a post without `syntax=2`, whose text is stored as it comes, in syntax 1. */
-  readonly isRich: boolean;
 }
 
 async function load(visit: Visit): Promise<Answering> {
@@ -67,8 +61,7 @@ async function load(visit: Visit): Promise<Answering> {
   const place = found(questionPlace(candidature.call.content, visit.params['key'] ?? ''));
   const saved = await findAnswer(visit.ctx, candidature.id, place.question.key);
   const version = (await hiddenField(visit, 'version')) || String(saved?.version ?? 0);
-  const isRich = (await hiddenField(visit, 'syntax')) === '2';
-  return { candidature, place, path: questionPath(candidature, place.question.key), saved, version, isRich };
+  return { candidature, place, path: questionPath(candidature, place.question.key), saved, version };
 }
 
 function questionPath({ slug }: Candidature, key: string): string {
@@ -111,7 +104,7 @@ const answerFields = ask
 
 async function store(
   visit: Visit,
-  { candidature, place, saved, isRich }: Answering,
+  { candidature, place, saved }: Answering,
   { text, reason, isBlank, isReady }: MyAnswer,
   version: number,
 ): Promise<Result<AnswerSaved, SaveAnswerRefusal>> {
@@ -121,7 +114,7 @@ async function store(
   return saveAnswer(ctx, viewer, {
     slug: candidature.slug,
     question: place.question.key,
-    ...(isRich ? postedText(text, saved) : { text }),
+    ...postedText(text, saved),
     assets: reused && assetsOf(reused),
     blankReason: isBlank ? reason : null,
     readiness: isReady ? 'ready' : 'in_progress',
@@ -129,10 +122,7 @@ async function store(
   });
 }
 
-/**
- * If a colleague saved meanwhile and changed other passages, both edits are stored. A post without `merge=yes`, as release 0.8 sent it, is
- * still refused.
- */
+/** If a colleague saved meanwhile and changed other passages, both edits are stored. */
 async function storeOrMerge(
   visit: Visit,
   answering: Answering,
@@ -142,7 +132,6 @@ async function storeOrMerge(
   const done = await store(visit, answering, mine, version);
   const theirs = done.ok ? null : done.refusals.find((one) => one.code === 'STALE')?.theirs;
   if (!theirs || mine.isBlank || theirs.blankReason !== null) return done;
-  if (!answering.isRich || acceptsJson(visit) || (await hiddenField(visit, 'merge')) !== 'yes') return done;
   const { candidature, place } = answering;
   const base = await findRevision(visit.ctx, candidature.id, place.question.key, String(version));
   if (!base && version > 0) return done;
@@ -180,7 +169,6 @@ async function autosave(
   return ok({ stored, warning, hidden: { version: String(done.value.version) } });
 }
 
-/** A program that accepts JSON gets `{version, savedAt, hour}`, 409 `{theirs}` or 422 `{faults}` instead of a page. */
 const answerForm = fieldForm({
   load,
   fields: answerFields,
@@ -192,7 +180,6 @@ const answerForm = fieldForm({
     VERSION_REQUIRED,
     ...limitRefusals,
   },
-  refusesInJson: true,
   autosave: {
     save: autosave,
     merges: true,
@@ -200,7 +187,7 @@ const answerForm = fieldForm({
   },
   form: ({ lang }, { path, saved, version }) => ({
     path,
-    hidden: { version, syntax: '2', merge: 'yes' },
+    hidden: { version },
     values: { text: editableText(saved), ready: saved?.readiness === 'ready', reason: saved?.blankReason },
     button: [
       { label: words.saveNext[lang], name: 'act', value: 'next' },
@@ -244,7 +231,6 @@ const answerForm = fieldForm({
       const stale = done.refusals.find((one) => one.code === 'STALE');
       return stale ? ok(await answerConflict(visit, answering, mine, stale.theirs)) : refuse('DRAFT_CLOSED');
     }
-    if (acceptsJson(visit)) return ok(savedAnswer(visit.lang, done.value));
     if (act === 'insert') return ok(`${path}/ajout`);
     if (act === 'arrange') return ok(`${path}/disposition`);
     if (act !== 'next') return ok(done.value.isMerged ? `${path}?fusion` : path);
@@ -292,15 +278,8 @@ async function answerConflict(
   theirs: SavedAnswer | null,
   chosen?: Readonly<Record<string, string>>,
 ): Promise<Response> {
-  const { candidature, path, version, isRich } = answering;
-  if (acceptsJson(visit)) {
-    const plain = theirs?.syntax ? plainAnswer({ text: theirs.text, blocks: [] }) : (theirs?.text ?? '');
-    return json(
-      { theirs: { text: isRich ? editableText(theirs) : plain, version: theirs?.version ?? 0 } },
-      409,
-    );
-  }
-  const text = isRich ? mine.text : editableText(mine);
+  const { candidature, path, version } = answering;
+  const text = mine.text;
   const conflict = {
     path,
     mine: { ...mine, text },

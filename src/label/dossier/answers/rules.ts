@@ -4,7 +4,7 @@ import type { CallContent, CallCriterion, CallQuestion } from '../../model/call-
 
 /** The longest answer, in characters that a reader sees: about twenty pages. */
 export const answerMax = 50_000;
-/** The same with its marks. It is the most that an office on release 0.7 imports. */
+/** The same with its marks. */
 export const sourceMax = 2 * answerMax;
 /** In one answer's tables. */
 const cellsMax = 3_000;

@@ -10,6 +10,7 @@ import { rehearsalFile as file, fileRehearsal } from '../../../../test/harness/f
 import { assertStaysAsIssued } from '../../../../test/harness/issued.ts';
 import { addJury, expertMandate } from '../../../../test/harness/jury-rows.ts';
 import { inviteLetter, signLetter } from '../../../../test/harness/letter-steps.ts';
+import { sqlOn } from '../../../../test/harness/other-file.ts';
 import { pdfText } from '../../../../test/harness/pdf-text.ts';
 import {
   cellsOn,
@@ -153,11 +154,12 @@ story('a picture is served only to the readers of a text that shows it', async (
 });
 
 story(
-  'a post without a syntax keeps its bars, and saving its form unchanged stores nothing',
+  'a text stored in syntax 1 keeps its bars, and saving its form unchanged stores nothing',
   async (world) => {
     const lead = await world.enter('mandate/territory-lead');
     const text = `| a | b |\n\n![Plan](image:1)\n\n\uf0d8 Flèche\n\n${table}`;
-    await lead.post(question, { text, version: '0' });
+    await lead.post(question, { text: 'Un', version: '0' });
+    await sqlOn(world, 'update label.answer set text = $1 where question = $2', [text, 'directeur']);
     await lead.send((await lead.get(question)).form(dossierWords.save));
     assert.partialDeepStrictEqual(await stored(world), { text, syntax: null, version: 1 });
     assert.deepEqual(cellsOn(await lead.get(`${file}/depot`)), []);
@@ -204,24 +206,6 @@ story(
     assert.ok(conflict.withStatus(422).root.querySelector('.conflict > .notice[autofocus]'));
   },
 );
-
-story('a post of release 0.8 gets the conflict page, which proposes both writers’ changes', async (world) => {
-  const lead = await world.enter('mandate/territory-lead');
-  await writeAnswer(lead, file, 'directeur', 'Un\n\nDeux\n\n| a | b |');
-  const form = (await lead.get(question)).form(dossierWords.save);
-  await writeAnswer(
-    await world.enter('mandate/territory-editor'),
-    file,
-    'directeur',
-    'Un\n\nDeux\n\n| a | c |',
-  );
-  const old = { act: 'save', syntax: '2', version: form.fields.version };
-  const conflict = await lead.post(question, { ...old, text: 'Premier\n\nDeux\n\n| a | b |' });
-  await lead.send(conflict.form(dossierWords.keepMerged));
-  assert.partialDeepStrictEqual(await stored(world), { text: 'Premier\n\nDeux\n\n| a | c |', syntax: 2 });
-  const disputed = await lead.send(form, { text: 'Début\n\nDeux\n\n| a | b |' });
-  assert.equal(disputed.form(dossierWords.keepMerged).fields.text, 'Début\n\nPremier\n\nDeux\n\n| a | c |');
-});
 
 story('a conflict shows its passages alone, and saves the choices with every other change', async (world) => {
   const lead = await world.enter('mandate/territory-lead');

@@ -1,6 +1,5 @@
 // A figure that the team types for its dossier. It is kept with the dossier, and no public page reads it.
 import {
-  percentageCheck,
   privateFigureFields,
   privateFigureOf,
   privateFigureRefusals,
@@ -67,7 +66,7 @@ export const figureEntry: ActScreens = fieldScreens({
       lead: `${indicator.definition[lang]} ${dossierWords.figureIsPrivate[lang]}`,
       crumbs: [...dossierFrame(lang, candidature).crumbs, { path, label: indicator.name[lang] }],
       closed: mayStillChange(candidature.state) ? null : dossierWords.closed[lang],
-      hidden: { act: 'enter', replaces: corrected?.id ?? '', ...percentageCheck },
+      hidden: { act: 'enter', replaces: corrected?.id ?? '' },
       values: { typed: privateFigureValues(target, candidature.carrier), present: !corrected },
       button: privateFigureWords.saveFigure[lang],
     };

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { percentageCheck, privateFigureFields, privateFigureValues } from '#evidence/parts.tsx';
+import { privateFigureFields, privateFigureValues } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { formContent } from '#kit/fields/field-form.ts';
 import { asTexts } from '#kit/forms/form-spec.ts';
@@ -52,7 +52,7 @@ export function ShortFigureEntry({ visit, path, indicator, carrier, isMain }: Pr
         spec={{
           path,
           questions,
-          hidden: { ...Object.fromEntries(proposed), ...percentageCheck, act: 'enter', present: 'yes' },
+          hidden: { ...Object.fromEntries(proposed), act: 'enter', present: 'yes' },
           button: { label: w.useTyped, kind: isMain ? undefined : 'secondary' },
         }}
       />

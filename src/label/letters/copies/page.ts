@@ -1,6 +1,4 @@
-import { ask } from '#kit/fields/ask.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
-import type { FormField } from '#kit/fields/form-field.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { Mailed } from '#kit/forms/mailed.ts';
 import { found } from '#kit/http/stop.ts';
@@ -14,11 +12,8 @@ import { copyAddress, type TeamLetter } from '../requests/rules.ts';
 import { renewLink, sendCopies } from './actions.ts';
 import { copyRefusals, copyWords as w } from './messages.ts';
 
-/** The pages send `copy=yes`. A post without it, as before release 0.9, mails nobody. */
-export const copyField: FormField<string> = ask.hidden();
-
 /** The site's address, if the signatory is to get a copy. */
-export function copyUrl({ site }: Visit, isAsked: boolean): string | undefined {
+export function copyUrl({ site }: Visit, isAsked = true): string | undefined {
   return isAsked && site.mail !== 'none' ? site.publicUrl : undefined;
 }
 

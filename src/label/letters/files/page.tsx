@@ -18,7 +18,7 @@ import { mayStillChange } from '../../model/support-window.rules.ts';
 import { letterCrumbs, linkPath, openLink, supportedCandidature } from '../access.page.ts';
 import { letterCopy } from '../copies/document.component.ts';
 import { copyWords } from '../copies/messages.ts';
-import { copyField, copyUrl, toLinkHolder } from '../copies/page.ts';
+import { copyUrl, toLinkHolder } from '../copies/page.ts';
 import { deadlineText } from '../deadline/messages.ts';
 import { foldedPromise, lineField, listingField, signerFields } from '../fields.component.ts';
 import { DataUse } from '../letter.component.tsx';
@@ -81,7 +81,6 @@ export const signatoryUpload: ActScreens = fieldScreens({
     isListed: listingField,
     promise: foldedPromise,
     version: ask.version(),
-    copy: copyField,
     files: pdfField(letters[0]),
   }),
   page: (visit, { candidature, invitation, letters: [current], window, deadline }) => {
@@ -102,7 +101,7 @@ export const signatoryUpload: ActScreens = fieldScreens({
       ),
       after: <DataUse visit={visit} isExternal={candidature.isExternal} />,
       values: { ...invitation, ...current },
-      hidden: { version: String(current?.version ?? 0), copy: 'yes' },
+      hidden: { version: String(current?.version ?? 0) },
       button: fileWords.save[lang],
     };
   },
@@ -117,7 +116,7 @@ export const signatoryUpload: ActScreens = fieldScreens({
       fileSha256,
       lang,
       once,
-      copyUrl: copyUrl(visit, values.copy === 'yes'),
+      copyUrl: copyUrl(visit),
     });
   },
   refusals: fileRefusals,

@@ -16,7 +16,7 @@ const sentences = {
   },
 } as const;
 
-/** Its text holds the file's hash, so the letter's own hash covers the file, and release 0.7 can still check it. */
+/** Its text holds the file's hash, so the letter's own hash covers the file. */
 export function pdfLetter(
   { structureName, capacity, signatoryName, promise }: Signer,
   fileSha256: string,

@@ -217,7 +217,7 @@ onPeople('a misspelt name is flagged, and merging it either way blocks no undo',
   for (const [slug, file] of Object.entries(files)) {
     const done = await imported(lead, file, { company: '+', newCompanies: 'public' });
     const isList = slug === 'talvenorls';
-    if (isList) assert.match((await lead.get('/acteurs/doublons')).text, /Talvenorls/);
+    if (isList) assert.match((await lead.get('/territoire/a-traiter?origine=doublons')).text, /Talvenorls/);
     else await storedRow(world, 'register.pair_decision', { verdict: 'apart' });
     await mergeProfiles(lead, ['talvenoris', slug], isList ? 'Talvenorls' : 'Talvenoris');
     await undo(lead, done);

@@ -33,7 +33,6 @@ export async function ensureSector(
     nameEn: '',
     definitionFr: '',
     definitionEn: '',
-    checksSpelling: true,
     once: sha256(`${once} ${name}`),
   });
   const code = added.ok ? null : added.refusals[0]?.code;
