@@ -683,8 +683,8 @@ CREATE TABLE register.dues_payment (
   earlier jsonb,
   PRIMARY KEY (id),
   FOREIGN KEY (membership_id) REFERENCES register.membership(id) ON DELETE CASCADE,
-  CONSTRAINT dues_payment_amount CHECK (cents IS NOT NULL OR is_balance),
-  CHECK (cents >= 0)
+  CONSTRAINT dues_balance_not_negative CHECK (cents >= 0 OR NOT is_balance),
+  CONSTRAINT dues_payment_amount CHECK (cents IS NOT NULL OR is_balance)
 );
 CREATE INDEX dues_payment_of_change ON register.dues_payment (change_id);
 CREATE INDEX dues_payment_of_membership ON register.dues_payment (membership_id);
@@ -700,11 +700,13 @@ CREATE TABLE register.dues_receipt (
   document text NOT NULL,
   at timestamptz NOT NULL,
   payment jsonb,
+  replaces integer[] NOT NULL DEFAULT '{}'::integer[],
+  also_for uuid[] NOT NULL DEFAULT '{}'::uuid[],
   PRIMARY KEY (id),
   CONSTRAINT receipt_number_once UNIQUE (territory_id, number),
   FOREIGN KEY (actor_id) REFERENCES register.actor(id),
   FOREIGN KEY (territory_id) REFERENCES people.organisation(id),
-  CHECK (cents > 0),
+  CHECK (cents >= 0),
   CHECK (number > 0)
 );
 CREATE INDEX dues_receipt_of_membership ON register.dues_receipt (membership_id);
@@ -1348,7 +1350,7 @@ CREATE TABLE register.membership (
   PRIMARY KEY (id),
   FOREIGN KEY (actor_id) REFERENCES register.actor(id),
   FOREIGN KEY (territory_id) REFERENCES people.organisation(id),
-  CONSTRAINT membership_announced CHECK (announced IN ('nothing', 'member', 'paid')),
+  CONSTRAINT membership_announced CHECK (announced IN ('nothing', 'member', 'paid', 'changed')),
   CHECK (dues_cents >= 0),
   CHECK (email = lower(email)),
   CHECK (part_paid_cents > 0),

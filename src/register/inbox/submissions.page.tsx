@@ -8,6 +8,7 @@ import type { FormContent } from '#kit/forms/form-spec.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { signatureOf } from '#people/parts.tsx';
 import { nameKey } from '#sirene/public.ts';
+import { actorIndex } from '../actors/finder.queries.ts';
 import { countManagers } from '../companies/people.queries.ts';
 import { territoryUrl } from '../core/territory.page.ts';
 import { memberWords } from '../memberships/messages.ts';
@@ -163,10 +164,17 @@ export const submissions: Origin<Submission, string> = {
       label: w.attachTo(name),
     }));
     if (known.length === 0) return withInvitation(visit, [row]);
+    // Under a listed name or SIREN, a new profile would be refused.
+    const same = (await actorIndex(ctx)).matching({
+      name: row.company,
+      siren: row.profile['siren']?.toString(),
+    });
+    const [only, ...others] = known.filter(({ value }) => same.some(({ id }) => id === value));
+    const proposed = others.length === 0 ? only?.value : undefined;
     const choices = [...known, { value: notAttached, label: w.newProfile }];
     return withInvitation(visit, [row], {
       questions: [{ kind: 'radio', name: 'attach', label: w.isKnown, choices }],
-      values: { attach: row.actor?.id ?? notAttached },
+      values: { attach: row.actor?.id ?? proposed ?? notAttached },
     });
   },
   amend: async (visit, row) => {

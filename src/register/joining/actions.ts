@@ -84,7 +84,7 @@ export function cancelMembership(visit: CompanyVisit, id: string, once: string):
       if (!isCancellable) return refuse('NOT_CANCELLABLE');
       await mailCancellation(tx, visit.company, year, visit.ctx.now());
       const done = await revertMemberships(tx, visit.ctx, id);
-      return done.ok ? ok(null) : done;
+      return done.ok ? ok(null) : refuse('NOT_CANCELLABLE');
     },
   );
 }

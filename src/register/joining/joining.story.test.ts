@@ -58,6 +58,18 @@ onPeople(
   },
 );
 
+onPeople('a request under a listed name is attached to that company, as proposed', async (world) => {
+  const [visitor, team] = [world.visitor(), await world.enter('mandate/territory-lead')];
+  await saveForm(team, '/acteurs/nouveau', { name: 'Thau Aqua', kind: 'startup' });
+  await saveForm(team, companySettingsPath, { ...terms, joining: 'everybody' });
+  const answers = { name: 'THAU AQUA', kind: 'startup', author: 'Ana (fictive)', email: 'ana@thau.invalid' };
+  await visitor.send((await visitor.get(joiningPath)).form(w.send), answers);
+  await decide(team, await openItem(team, 'ajouts'), 'accept');
+  const { id } = await storedRow(world, 'register.actor');
+  await storedRow(world, 'register.membership', { actor_id: id });
+  assert.deepEqual(await storedRows(world, 'people.person', { email: answers.email }), []);
+});
+
 onPeople(
   'a manager joins and renews in one click, and gets a receipt that stays as issued',
   async (world) => {

@@ -105,7 +105,7 @@ function Row({ page, membership }: { page: MembershipPage; membership: OwnMember
   const w = inLang(joiningWords, lang);
   const { id, year, paid, partPaidCents, hasReceipt, isCancellable } = membership;
   const isDue = owesDues(membership);
-  const unpaid = partPaidCents ? balanceText(membership, lang) : isDue && w.unpaid;
+  const status = paid ? w.paid : isDue && !partPaidCents && w.unpaid;
   const props = { visit, thing: { ...page, id }, about: w.membership(year) };
   const about = <span class="visually-hidden"> ({w.membership(year)})</span>;
   return (
@@ -113,7 +113,7 @@ function Row({ page, membership }: { page: MembershipPage; membership: OwnMember
       <div>
         <p class="company-row-title">{w.membership(year)}</p>
         <p class="company-row-details">
-          {[priceText(membership, lang), paid ? w.paid : unpaid].filter(Boolean).join(' · ')}
+          {[priceText(membership, lang), status, balanceText(membership, lang)].filter(Boolean).join(' · ')}
         </p>
       </div>
       {isDue && settings.paymentUrl && (

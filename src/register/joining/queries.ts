@@ -8,7 +8,7 @@ import type { Reader } from '../core/territory.queries.ts';
 import { type Offer, offerFor } from '../memberships/offer.rules.ts';
 import { readMemberships } from '../memberships/queries.ts';
 import { readReceipts } from '../memberships/receipt.queries.ts';
-import { currentReceipt } from '../memberships/receipt.rules.ts';
+import { currentReceipt, earnsReceipt } from '../memberships/receipt.rules.ts';
 import { type Membership, withoutDuplicates } from '../memberships/rules.ts';
 
 export interface OwnMembership extends Membership {
@@ -33,12 +33,12 @@ export async function readOwnMemberships(
     withoutDuplicates(await readMemberships(ctx, [company.id])),
   ];
   const ids = all.map((one) => one.id);
-  const receipts = await readReceipts(ctx.db, ids);
+  const receipts = await readReceipts(ctx.db, all);
   const { rows: untouched } = await sql<{ id: string }>`
     select id from register.membership where id = any(${ids}::uuid[]) and change_id = id`.execute(ctx.db);
   const held = all.map((one) => ({
     ...one,
-    hasReceipt: currentReceipt(one, receipts) !== null,
+    hasReceipt: earnsReceipt(one) && currentReceipt(one, receipts) !== null,
     isCancellable: untouched.some(({ id }) => id === one.id),
   }));
   return {

@@ -32,9 +32,12 @@ import { memberWords } from './messages.ts';
 import { paymentKeys, paymentNews, paymentOf } from './payment.rules.ts';
 import { type Account, type Standing, withStanding } from './payments/balance.rules.ts';
 import { isPartTooLarge, type Statement, withStatement } from './payments/changes.rules.ts';
+import { isOverRefunded, type MoneyFault, moneyFaults } from './payments/limits.rules.ts';
 import { keepRepeated } from './payments/repeats.actions.ts';
 import { eraseReferences, revertPayments, storePayments } from './payments/writes.actions.ts';
 import { membershipsById, readMemberships } from './queries.ts';
+import { readReceipts } from './receipt.queries.ts';
+import { outdatedReceipts } from './receipt.rules.ts';
 import { MemberIndex, type Membership, type MembershipValues, placeMembership, type Terms } from './rules.ts';
 
 export type Done<Value, Other = never> = Promise<Result<Value, 'ALREADY_MEMBER' | Other | Repeated>>;
@@ -63,7 +66,12 @@ export function change<Value, Other = never>(
 }
 
 type MemberFault = Objection<
-  'SIREN_UNKNOWN' | 'ACTOR_AMBIGUOUS' | 'MEMBER_UNNAMED' | 'PAYMENT_UNPAID' | 'PART_TOO_LARGE'
+  | 'SIREN_UNKNOWN'
+  | 'ACTOR_AMBIGUOUS'
+  | 'MEMBER_UNNAMED'
+  | 'PAYMENT_UNPAID'
+  | 'PART_TOO_LARGE'
+  | MoneyFault['code']
 >;
 
 interface Profile {
@@ -101,7 +109,7 @@ function statementOf(held: Account & Standing, values: MemberValues, insistsOnPa
 }
 
 async function changedMembership(
-  ctx: Reader,
+  ctx: Reader & Pick<Ctx, 'now'>,
   before: Membership | null,
   changes: Changes<MemberValues>,
   { id, profile: chosen, isFromApi }: SavedMembership & { readonly id: string },
@@ -122,8 +130,14 @@ async function changedMembership(
   const said = statementOf(held, changed.value, isFromApi === true && changes.values.paid === true);
   const payments = said.paid && before?.passedOn ? before.passedOn : held.payments;
   const after = withStatement(withStanding({ id, duesCents: held.duesCents, payments }), said);
+  const amountField = 'partPaidCents' in changes.values || isFromApi ? 'partPaidCents' : 'duesCents';
   if (!changed.value.paid && isPartTooLarge(held, after))
-    return refuse({ field: 'partPaidCents', code: 'PART_TOO_LARGE' });
+    return refuse({ field: amountField, code: 'PART_TOO_LARGE' });
+  const wrong = moneyFaults(held, { ...after, year: changed.value.year }, civilDay(ctx.now()));
+  if (wrong.length > 0)
+    return refuse(
+      ...wrong.map(({ field, code }) => ({ field: field === 'cents' ? amountField : field, code })),
+    );
   if (!after.paid && paymentNews(changed.value, before).length > 0)
     return refuse({ field: 'paid', code: 'PAYMENT_UNPAID' });
   return ok({ ...changed.value, ...after, actorId: profile?.id ?? null });
@@ -161,11 +175,16 @@ export function saveMembership(
     once,
     async (tx, all) => {
       const before = id === null ? null : found(all.find((row) => row.id === id));
-      const changed = await changedMembership({ db: tx, territory: ctx.territory }, before, changes, {
-        id: savedId,
-        profile,
-        isFromApi,
-      });
+      const changed = await changedMembership(
+        { db: tx, territory: ctx.territory, now: ctx.now },
+        before,
+        changes,
+        {
+          id: savedId,
+          profile,
+          isFromApi,
+        },
+      );
       if (!changed.ok) return changed;
       const placed = placeMembership(all, before, changed.value, !profile && keepsName(before, changes));
       if (!placed) return refuse('ALREADY_MEMBER');
@@ -200,11 +219,6 @@ export function saveMembership(
 /** Of the membership `m`. If such a payment is taken back, it is announced when the team records it again. */
 const wasPaidSilently = sql`m.announced = 'paid' and not exists (select from register.dues_receipt where membership_id = m.id)`;
 
-/** Of the membership `m`, whose cell is ticked again: no receipt has to be replaced. */
-const keepsReceipt = sql`coalesce((select cents = excluded.dues_cents and jsonb_strip_nulls(coalesce(payment, '{}')) <@
-    jsonb_build_object('paidOn', excluded.paid_on, 'paymentMethod', excluded.payment_method, 'paymentReference', excluded.payment_reference)
-  from register.dues_receipt where membership_id = m.id order by number desc limit 1), true)`;
-
 /** The rows to add, or whose terms change, given those stored. */
 export type Plan = (all: readonly Membership[]) => readonly (Membership & { readonly deleted?: true })[];
 
@@ -224,6 +238,9 @@ export async function storeMemberships(
   }: { readonly isAnnounced?: boolean; readonly keepsPayment?: boolean } = {},
 ): Promise<void> {
   const given = rows.map((row) => ({ ...withStanding(row), payments: null }));
+  const paid = keepsPayment ? rows.filter((row) => row.paid) : [];
+  const receipts = await readReceipts(tx, paid);
+  const toldIds = paid.filter((row) => outdatedReceipts(row, receipts).length === 0).map((row) => row.id);
   const stored = await sql<{ id: string; isNewAddress: boolean }>`insert into register.membership as m
       (id, territory_id, year, holder, actor_id, organisation, name, email, category, dues_cents, paid, deleted_at, change_id, imported, announced,
         paid_on, payment_method, payment_reference, part_paid_cents)
@@ -239,7 +256,7 @@ export async function storeMemberships(
       part_paid_cents = excluded.part_paid_cents,
       deleted_at = excluded.deleted_at, change_id = excluded.change_id, imported = coalesce(excluded.imported, m.imported),
       announced = case when excluded.announced = 'paid' and not m.paid then 'paid'
-        when excluded.paid and not m.paid and m.announced = 'paid' and not (${keepsPayment}::boolean and ${keepsReceipt}) then 'member'
+        when excluded.paid and not m.paid and m.announced = 'paid' and m.id <> all(${toldIds}::uuid[]) then 'member'
         when excluded.announced = 'member' and m.paid and ${wasPaidSilently} then 'member' else m.announced end,
       earlier = case when excluded.change_id is not null then jsonb_build_object('category', m.category, 'dues', m.dues_cents,
         'change', m.change_id, 'imported', m.imported, 'earlier', m.earlier) end
@@ -252,10 +269,12 @@ export async function storeMemberships(
 }
 
 /** A bulk action. Answers the id that undoes it. */
-export function changeMemberships(ctx: Ctx, plan: Plan, once: string): Done<string> {
-  return change(ctx, 'memberships.changed', once, async (tx, all) => {
+export function changeMemberships(ctx: Ctx, plan: Plan, once: string): Done<string, MoneyFault> {
+  return change<string, MoneyFault>(ctx, 'memberships.changed', once, async (tx, all) => {
     const changeId = newId(ctx.now());
-    const rows = plan(all);
+    const [rows, held] = [plan(all), new Map(all.map((row) => [row.id, row]))];
+    const [fault] = rows.flatMap((row) => moneyFaults(held.get(row.id), row, civilDay(ctx.now())));
+    if (fault) return refuse(fault);
     await storeMemberships(tx, ctx, rows, changeId);
     const cells = rows.flatMap(({ id, actorId, year }) =>
       actorId ? [{ actorId, key: 'membershipChanged', recordId: id, before: null, value: String(year) }] : [],
@@ -277,12 +296,18 @@ export function importMemberships(ctx: Ctx, { once, work }: ImportWrite<never>):
   });
 }
 
-export function undoChange(ctx: Ctx, changeId: string, once: string): Done<null> {
-  return change(ctx, 'memberships.undone', once, async (tx) => {
+export function undoChange(
+  ctx: Ctx,
+  changeId: string,
+  once: string,
+  afterwards?: (tx: Tx) => Promise<void>,
+): Done<null, 'REFUND_TOO_LARGE'> {
+  return change<null, 'REFUND_TOO_LARGE'>(ctx, 'memberships.undone', once, async (tx) => {
     const done = await revertMemberships(tx, ctx, changeId);
     if (!done.ok) return done;
     if (done.value.size === 0) throw new Stop('NOT_FOUND', memberWords.noChange);
     await markUndone(tx, ctx, [changeId]);
+    await afterwards?.(tx);
     return ok(null);
   });
 }
@@ -325,7 +350,7 @@ export async function revertMemberships(
   tx: Tx,
   ctx: Pick<Ctx, 'territory' | 'data' | 'now'>,
   changeId: string,
-): Promise<Result<ReadonlySet<string>, 'ALREADY_MEMBER'>> {
+): Promise<Result<ReadonlySet<string>, 'ALREADY_MEMBER' | 'REFUND_TOO_LARGE'>> {
   if (!isId(changeId)) return ok(new Set());
   const changed = sql`${owned(ctx)} and change_id = ${changeId}`;
   const known = await sql<{ id: string }>`select id from register.membership where ${changed}`.execute(tx);
@@ -356,6 +381,7 @@ export async function revertMemberships(
   const restored = new Set(rows.map((row) => row.id));
   for (const row of all) restored.delete(row.id);
   const after = await readMemberships({ db: tx, territory: ctx.territory });
+  if (after.some(isOverRefunded)) return refuse('REFUND_TOO_LARGE');
   await storeStandings(
     tx,
     after.filter((row) => reverted.has(row.id)),

@@ -21,42 +21,48 @@ import { lockMemberships } from './actions.ts';
 import { isUntold } from './announcements.queries.ts';
 import { aboutDues } from './mail-topics.queries.ts';
 import { cancellationMail, memberMail } from './member-mail.rules.ts';
+import { paymentLines } from './payments/lines.rules.ts';
 import { findMembership } from './queries.ts';
 import { readReceipts, receiptSeries } from './receipt.queries.ts';
 import {
   currentReceipt,
   earnsReceipt,
-  printedPayment,
+  membershipsCovered,
+  needsReceipt,
+  printedPayments,
   type Receipt,
-  receiptDocument,
   receiptFileName,
+  replacedNumbers,
 } from './receipt.rules.ts';
+import { receiptDocument } from './receipt-document.rules.ts';
 import type { Membership } from './rules.ts';
 
-/** The receipt of a paid membership, issued if it has none. The caller holds the memberships' lock. */
+/**
+ * The membership's receipt, or the notice that cancels its last one, issued if need be. Nothing attests a payment before its day.
+ * The caller holds the memberships' lock.
+ */
 export async function issueReceipt(
   tx: Tx,
   company: ListedCompany,
   membership: Membership,
   at: Date,
 ): Promise<Receipt | null> {
-  if (!earnsReceipt(membership)) return null;
-  // After a merge, it also covers the payments of a duplicate.
-  const ids = [...new Set([membership.id, ...membership.payments.map((one) => one.membershipId)])];
-  const earlier = await readReceipts(tx, ids);
-  const replaces = ids.flatMap((id) => earlier.findLast((one) => one.membershipId === id)?.number ?? []);
-  const current = currentReceipt(membership, earlier);
-  if (current) return current;
+  const earlier = await readReceipts(tx, [membership]);
+  if (!needsReceipt(membership, earlier)) return currentReceipt(membership, earlier);
+  if (paymentLines(membership).some(({ paidOn }) => paidOn !== null && paidOn > civilDay(at))) return null;
+  const replaces = replacedNumbers(membership, earlier);
   const territoryId = company.territory.id;
   const { rows } = await sql<{ number: number }>`
     select greatest(max(number), ${lastLostNumber(receiptSeries, territoryId)}) + 1 as number
     from register.dues_receipt where territory_id = ${territoryId}`.execute(tx);
   const { number } = present(rows[0], 'an aggregate gives a row');
   const document = JSON.stringify(receiptDocument(company, membership, { number, replaces, at }));
-  await sql`insert into register.dues_receipt (id, territory_id, number, membership_id, actor_id, year, cents, document, at, payment)
-    values (${newId(at)}, ${territoryId}, ${number}, ${membership.id}, ${company.id}, ${membership.year}, ${membership.receivedCents},
-      ${document}, ${at}, ${JSON.stringify(printedPayment(membership))}::jsonb)`.execute(tx);
-  return currentReceipt(membership, await readReceipts(tx, [membership.id]));
+  await sql`insert into register.dues_receipt (id, territory_id, number, membership_id, actor_id, year, cents, document, at, payment,
+      replaces, also_for)
+    values (${newId(at)}, ${territoryId}, ${number}, ${membership.id}, ${company.id}, ${membership.year}, ${membership.receivedCents ?? 0n},
+      ${document}, ${at}, ${JSON.stringify(printedPayments(membership))}::jsonb, ${JSON.stringify(replaces)}::jsonb,
+      ${membershipsCovered(membership).slice(1)}::uuid[])`.execute(tx);
+  return currentReceipt(membership, await readReceipts(tx, [membership]));
 }
 
 interface Sending {
@@ -88,7 +94,7 @@ export async function mailMember(
   await addMessages(
     tx,
     addressees.map(({ name, email }) => ({
-      ...memberMail({ ...sending, company, membership, name }),
+      ...memberMail({ ...sending, company, membership, name, receipt }),
       recipient: email,
       companyId: company.id,
       keepsText: true,
@@ -134,10 +140,11 @@ async function announceIn(tx: Tx, ctx: Ctx, publicUrl: string): Promise<number> 
   for (const { id, announced } of mailsMembers ? rows : []) {
     const membership = await findMembership(reader, id);
     const [company] = await companiesById(reader, membership?.actorId ? [membership.actorId] : []);
-    if (!membership || !company?.isActive) continue;
+    if (!membership || membership.passedOn || !company?.isActive) continue;
     // An earlier year's new row is history, but its late payment earns a receipt.
     const isNews = announced === 'nothing' ? membership.year >= thisYear : earnsReceipt(membership);
-    if (isNews) await mailMember(tx, company, membership, { at, publicUrl, paymentUrl, paymentDetails });
+    if (isNews || announced === 'changed')
+      await mailMember(tx, company, membership, { at, publicUrl, paymentUrl, paymentDetails });
   }
   await sql`update register.membership set announced = case when paid then 'paid' else 'member' end
     where id = any(${rows.map((row) => row.id)}::uuid[])`.execute(tx);

@@ -3,7 +3,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { among } from '#kit/db/parameters.ts';
 
-export const isUntold: RawBuilder<boolean> = sql`deleted_at is null and (announced = 'nothing' or (announced = 'member' and paid))`;
+export const isUntold: RawBuilder<boolean> = sql`deleted_at is null and (announced in ('nothing', 'changed') or (announced = 'member' and paid))`;
 
 /** Those of these companies that the job is about to tell of a membership or a payment. */
 export async function untoldAmong(ctx: Ctx, actorIds: readonly string[]): Promise<string[]> {

@@ -27,6 +27,11 @@ import { memberRefusals, memberWords } from './messages.ts';
 import { type Price, priceOf, priceText, renewalPrice } from './offer.rules.ts';
 import { noPayment, type Payment } from './payment.rules.ts';
 import { markedPaid } from './payments/changes.rules.ts';
+import { lineText, paymentLines } from './payments/lines.rules.ts';
+import { receiptWords } from './payments/messages.ts';
+import { readMemberships } from './queries.ts';
+import { readReceipts } from './receipt.queries.ts';
+import { currentReceipt } from './receipt.rules.ts';
 import { additions, type Member, MemberIndex, type Membership, withoutDuplicates } from './rules.ts';
 
 const refusals = { ...memberRefusals, SELECTION_CHANGED: contactRefusals.SELECTION_CHANGED };
@@ -67,16 +72,36 @@ function priceQuestions(rates: readonly Rate[], lang: Lang): Question[] {
   ];
 }
 
-/** None for a post without that question, which keeps the last dues. */
 function chosenRates(form: Form, rates: readonly Rate[]): readonly Rate[] {
-  return form.text('price') === 'rate' ? rates : [];
+  return form.text('price') === 'last' ? [] : rates;
 }
 
 /** With its dues, and today's rate where that differs. */
-function memberLine(row: Membership, rates: readonly Rate[], lang: Lang): string {
+function memberLine(row: Membership, rates: readonly Rate[], lang: Lang, note?: string): string {
   const { duesCents } = renewalPrice(rates, row);
   const rate = duesCents !== row.duesCents && memberWords.rateNow[lang](formatAmount(duesCents, lang));
-  return [`${memberName(row, lang)} (${row.year})`, priceText(row, lang), rate].filter(Boolean).join(' · ');
+  return [`${memberName(row, lang)} (${row.year})`, priceText(row, lang), rate, note]
+    .filter(Boolean)
+    .join(' · ');
+}
+
+/** By id: the payments that deleting a membership removes, and its valid receipt. */
+async function deletionNotes(
+  { ctx, lang }: Visit,
+  rows: readonly Membership[],
+): Promise<Map<string, string>> {
+  const paying = rows.filter((row) => paymentLines(row).length > 0);
+  const receipts = Map.groupBy(await readReceipts(ctx.db, paying), (one) => one.membershipId);
+  return new Map(
+    paying.map((row) => {
+      const receipt = currentReceipt(row, receipts.get(row.id) ?? []);
+      const lines = paymentLines(row).map((one) => `${lineText(one, lang)}.`);
+      return [
+        row.id,
+        [...lines, ...(receipt?.cents ? [receiptWords.wouldEnd[lang](receipt.number)] : [])].join(' '),
+      ];
+    }),
+  );
 }
 
 function MemberLines({ lines }: { readonly lines: readonly string[] }): VNode {
@@ -104,6 +129,7 @@ export function bulkForm<Row extends Membership>(
       const rows = await selectedRows(visit, await memberList(visit));
       return {
         rows,
+        notes: await deletionNotes(visit, action === 'delete' ? rows : []),
         rates: action === 'renew' ? (await readCompanySettings(visit.ctx)).rates : [],
         closed: await closedAmong(
           visit.ctx,
@@ -114,7 +140,7 @@ export function bulkForm<Row extends Membership>(
         seen: sha256(rows.map((row) => row.id).join()),
       };
     },
-    page: ({ lang }, { rows, rates, closed, year, list, seen }) => {
+    page: ({ lang }, { rows, notes, rates, closed, year, list, seen }) => {
       const w = inLang(memberWords, lang);
       const { questions, values } = closedQuestion(closed, lang);
       const active = rows.filter((row) => !closed.has(row.actorId ?? ''));
@@ -125,7 +151,7 @@ export function bulkForm<Row extends Membership>(
         questions:
           action === 'markPaid' ? paymentQuestions(lang) : [...priceQuestions(rates, lang), ...questions],
         values: { ...values, price: 'rate' },
-        before: <MemberLines lines={active.map((row) => memberLine(row, rates, lang))} />,
+        before: <MemberLines lines={active.map((row) => memberLine(row, rates, lang, notes.get(row.id)))} />,
         closed: rows.length === 0 ? listWords.noneSelected[lang] : null,
         hidden: { list, seen },
         button: { label: w[action], kind: action === 'delete' ? 'danger' : undefined },
@@ -203,6 +229,29 @@ function actionQuestions(rates: readonly Rate[], aboutClosed: readonly Question[
   ];
 }
 
+const payersNamedMax = 20;
+
+/** Shown with the choice to delete: the latest memberships of these organisations that have payments. */
+async function payingLines(visit: Visit, selected: Selection['rows']): Promise<Question[]> {
+  const { lang } = visit;
+  const held = await readMemberships(
+    visit.ctx,
+    selected.map((row) => row.id),
+  );
+  const paying = held.filter((row) => paymentLines(row).length > 0).sort((a, b) => b.year - a.year);
+  if (paying.length === 0) return [];
+  const named = paying.slice(0, payersNamedMax);
+  const notes = await deletionNotes(visit, named);
+  const lines = named.map((row) => memberLine(row, [], lang, notes.get(row.id)));
+  const labels = [memberWords.deletedPayments[lang](paying.length), ...lines];
+  return labels.map((label, at) => ({
+    kind: 'note',
+    name: `paying-${at}`,
+    label,
+    when: { name: 'action', is: ['delete'] },
+  }));
+}
+
 /** The same actions on organisations selected in the team's table. */
 export function organisationsForm(select: (visit: Visit) => Promise<Selection>): ActScreens {
   return actScreens({
@@ -211,6 +260,7 @@ export function organisationsForm(select: (visit: Visit) => Promise<Selection>):
       const { rows, back } = await select(visit);
       return {
         rows,
+        paying: await payingLines(visit, rows),
         back,
         rates: (await readCompanySettings(visit.ctx)).rates,
         closed: await closedAmong(
@@ -222,7 +272,7 @@ export function organisationsForm(select: (visit: Visit) => Promise<Selection>):
         seen: sha256(rows.map((row) => row.id).join()),
       };
     },
-    page: ({ lang }, { rows, rates, back, closed, year, list, seen }) => {
+    page: ({ lang }, { rows, paying, rates, back, closed, year, list, seen }) => {
       const closedChoice = closedQuestion(closed, lang);
       const w = inLang(memberWords, lang);
       return {
@@ -231,7 +281,7 @@ export function organisationsForm(select: (visit: Visit) => Promise<Selection>):
         before: <p>{rows.map((row) => row.name).join(', ')}</p>,
         closed: rows.length === 0 ? listWords.noneSelected[lang] : null,
         hidden: { list, seen },
-        questions: actionQuestions(rates, closedChoice.questions, lang),
+        questions: [...actionQuestions(rates, closedChoice.questions, lang), ...paying],
         values: { ...closedChoice.values, year: String(year), action: 'add', price: 'rate' },
         button: w.save,
       };

@@ -9,10 +9,19 @@ import type { Reader } from '../core/territory.queries.ts';
 import type { ChangedCell } from '../fields/change.rules.ts';
 import { type FieldEdit, storedActors } from '../fields/queries.ts';
 import { keepImportedTerms, lockMemberships, storeMemberships } from './actions.ts';
-import { membershipCells, membershipKeys, membershipKeyYear } from './cells.rules.ts';
+import { isDuesKey, membershipCells, membershipKeys, membershipKeyYear } from './cells.rules.ts';
 import { memberRefusals } from './messages.ts';
 import { countedPayments, withStanding } from './payments/balance.rules.ts';
-import { isPartTooLarge, markedPaidAgain, markedUnpaid, withDues } from './payments/changes.rules.ts';
+import {
+  isPartTooLarge,
+  markedPaidAgain,
+  markedUnpaid,
+  settlingPayment,
+  withDues,
+} from './payments/changes.rules.ts';
+import { isAbsurd } from './payments/limits.rules.ts';
+import { lineText } from './payments/lines.rules.ts';
+import { paymentWords } from './payments/messages.ts';
 import { readDeletedMemberships, readMemberships } from './queries.ts';
 import { MemberIndex, type Membership, withoutDuplicates } from './rules.ts';
 
@@ -40,7 +49,22 @@ async function namesOf(ctx: Reader, edits: readonly FieldEdit[]): Promise<Map<st
   return new Map(actors.map((actor) => [actor.id, String(actor.values['name'])]));
 }
 
-/** Refuses dues below a part payment, and a member whose name has a membership already, outside the directory. */
+/** A cell can take back a tick, but not a payment that was recorded with its own amount. */
+function moneyFault(row: Membership | undefined, { key, value }: FieldEdit): Said | null {
+  if (isDuesKey(key)) {
+    const cents = centsIn(value);
+    if (cents !== row?.duesCents && isAbsurd(cents)) return memberRefusals.AMOUNT_ABSURD;
+    return row && !row.paid && isPartTooLarge(row, withDues(row, cents))
+      ? memberRefusals.PART_TOO_LARGE
+      : null;
+  }
+  const payment = row && key === membershipKeys(row.year).paid && value !== 'yes' && settlingPayment(row);
+  if (!payment || payment.isBalance) return null;
+  const { fr, en } = paymentWords.usePage;
+  return { fr: fr(lineText(payment, 'fr')), en: en(lineText(payment, 'en')) };
+}
+
+/** Refuses a wrong change to money, and a member whose name has a membership already, outside the directory. */
 export async function membershipFaults<Edit extends FieldEdit>(
   writer: Writer,
   edits: readonly Edit[],
@@ -51,12 +75,11 @@ export async function membershipFaults<Edit extends FieldEdit>(
   const [all, names] = [await readMemberships(writer), await namesOf(writer, own)];
   const index = new MemberIndex(all);
   const years = [...new Set(own.flatMap(({ key }) => membershipKeyYear(key) ?? []))];
-  const held = new Map(years.map((year) => [membershipKeys(year).dues, byRow(all, year)]));
+  const held = new Map(years.map((year) => [year, byRow(all, year)]));
   return own.flatMap((edit): [Edit, Said][] => {
-    const { actorId, key, value } = edit;
-    const row = held.get(key)?.get(actorId);
-    if (row && !row.paid && isPartTooLarge(row, withDues(row, centsIn(value))))
-      return [[edit, memberRefusals.PART_TOO_LARGE]];
+    const { actorId, key } = edit;
+    const fault = moneyFault(held.get(membershipKeyYear(key) ?? 0)?.get(actorId), edit);
+    if (fault) return [[edit, fault]];
     const organisation = names.get(actorId) ?? null;
     const known = index.find({ actorId, organisation, name: null, email: null });
     const ofYear = known.filter((one) => one.year === membershipKeyYear(key));

@@ -14,7 +14,7 @@ export const membershipsData: DataDeclaration = {
   tables: {
     'register.dues_receipt': {
       page: "'/territoire/adherents/' || membership_id",
-      plain: 'membership_id',
+      plain: 'membership_id also_for replaces',
       text: 'document payment',
       merge: { actor_id: 'survivor' },
       download: { none: 'Each company downloads its own' },
@@ -53,7 +53,7 @@ export const membershipsData: DataDeclaration = {
       },
       download: {
         file: 'paiements-cotisations.csv',
-        about: { fr: 'chaque paiement de cotisation', en: 'each payment of dues' },
+        about: { fr: 'chaque paiement ou remboursement de cotisation', en: 'each payment or refund of dues' },
         columns: 'membership_id cents paid_on method reference',
         territory:
           '(select territory_id from register.membership where id = membership_id and deleted_at is null)',

@@ -99,7 +99,8 @@ onPeople(
     }
     const receiptStatus = async (): Promise<number> => (await team.raw(`${membersPath}/${id}/recu`)).status;
     assert.equal(await receiptStatus(), 200);
-    await saveForm(team, `${membersPath}/${id}`, { paidOn: '15/03/2026' });
+    const { id: paymentId } = await storedRow(world, 'register.dues_payment', { membership_id: id });
+    await saveForm(team, `${membersPath}/${id}/paiements/${paymentId}`, { paidOn: '15/03/2026' });
     assert.equal(await receiptStatus(), 404);
     await team.send((await team.get(`${membersPath}/${id}`)).form(memberWords.issueReceipt));
     assert.equal(await receiptStatus(), 200);
@@ -193,7 +194,7 @@ onPeople(
     await api.done('POST', '/memberships', { actorId, year: 2026 });
     await api.done('POST', '/mail-statuses', { email, status: 'objected' });
     const [row] = await exported(team, await team.get(membersPath), 'csv');
-    assert.equal(Object.values(row).at(-3), mailStatusNames.objected.fr);
+    assert.equal(Object.values(row).at(-5), mailStatusNames.objected.fr);
     const [company] = await exported(team, await team.get('/territoire/acteurs'), 'csv');
     assert.equal(Object.values(company).at(-1), mailStatusNames.objected.fr);
     const file = await (await team.raw('/territoire/acteurs.csv')).text();

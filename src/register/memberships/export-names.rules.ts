@@ -25,6 +25,8 @@ export const memberFieldExportNames = {
 export const balanceExportNames = {
   paidCents: { fr: 'Montant payé', en: 'Amount paid' },
   dueCents: { fr: 'Reste à payer', en: 'Outstanding' },
+  surplusCents: { fr: 'Trop-perçu', en: 'Overpaid' },
+  lines: { fr: 'Détail des paiements', en: 'Payment details' },
 } as const satisfies ExportNames;
 
 export const memberExportNames = {

@@ -1,6 +1,7 @@
 import { meaningColours } from '#kit/base/colours.ts';
 import { declareFields, type FieldDeclaration, type ValuesOf } from '#kit/fields/record.ts';
 import { balanceExportNames, memberFieldExportNames } from './export-names.rules.ts';
+import { paymentKeys } from './payment.rules.ts';
 
 // The browser would offer the user's own details.
 const question = { autocomplete: 'off' };
@@ -135,6 +136,13 @@ const declarations = {
 
 export const memberFields = declareFields(declarations, memberFieldExportNames);
 
+/** For the form of a membership. It can mark dues as paid, but never changes or removes a payment: each has its own form. */
+export function formFieldsOf(stored: { readonly paid: boolean } | null): typeof memberFields {
+  const keys = ['partPaidCents', ...(stored?.paid ? (['paid', ...paymentKeys] as const) : [])] as const;
+  const unasked = (stored ? keys : []).map((key) => [key, { ...memberFields[key], names: { form: false } }]);
+  return { ...memberFields, ...Object.fromEntries(unasked) };
+}
+
 export type MemberValues = ValuesOf<typeof memberFields>;
 
 /** The list's columns that follow from the dues and their payment. The import reads their headings. */
@@ -149,6 +157,16 @@ export const balanceFields = declareFields(
       type: 'amount',
       label: { fr: 'Reste à payer', en: 'Outstanding' },
       names: { list: 'reste_a_payer' },
+    },
+    surplusCents: {
+      type: 'amount',
+      label: { fr: 'Trop-perçu', en: 'Overpaid' },
+      names: { list: 'trop_percu' },
+    },
+    lines: {
+      type: 'text',
+      label: { fr: 'Détail des paiements', en: 'Payment details' },
+      names: { list: 'detail_paiements' },
     },
   },
   balanceExportNames,

@@ -1,26 +1,31 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { ask } from '#kit/fields/ask.ts';
-import { fieldForm, fieldScreens } from '#kit/fields/field-form.ts';
+import { fieldForm, fieldScreens, hiddenField } from '#kit/fields/field-form.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { byField, type DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
-import { found } from '#kit/http/stop.ts';
-import type { Screen } from '#kit/http/visit.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
 import { contactRefusals } from '../contacts/messages.ts';
 import { linkFaultWords } from '../links/messages.ts';
 import { actorSuggestions } from '../search/suggestions.component.ts';
 import { saveMembership, setPublicYear } from './actions.ts';
 import { issueReceiptAsTeam } from './announcements.actions.ts';
-import { memberFields } from './fields.rules.ts';
-import { askedYear, yearPath } from './list.page.tsx';
+import { formFieldsOf } from './fields.rules.ts';
+import { askedYear, memberName, yearPath } from './list.page.tsx';
 import { mailedByMembership } from './mailed.component.ts';
 import { memberRefusals, memberWords } from './messages.ts';
+import { standingText } from './offer.rules.ts';
 import { hasAmountDue } from './payment-request.rules.ts';
-import { askedMembership, Payments } from './payments/page.tsx';
-import { membershipYears, publicYear, readMemberships } from './queries.ts';
-import { duesDownload } from './receipt.page.ts';
+import { undoPaymentChange } from './payments/actions.ts';
+import { duesHint } from './payments/lines.rules.ts';
+import { receiptWords } from './payments/messages.ts';
+import { askedMembership } from './payments/page.tsx';
+import { Payments, Receipts } from './payments/tables.page.tsx';
+import { countChanged, membershipYears, publicYear } from './queries.ts';
+import { duesDownload, numberedReceipt } from './receipt.page.ts';
 import { readReceipts } from './receipt.queries.ts';
-import { currentReceipt, earnsReceipt } from './receipt.rules.ts';
+import { currentReceipt, earnsReceipt, needsReceipt, type Receipt, receiptsOf } from './receipt.rules.ts';
 import { type Membership, membersPath } from './rules.ts';
 
 export const refusals = {
@@ -29,56 +34,123 @@ export const refusals = {
   ACTOR_AMBIGUOUS: linkFaultWords.OTHER_AMBIGUOUS,
 };
 
+const pathOf = (_: unknown, { id }: Membership): string => `${membersPath}/${id}`;
+
 const receiptForm: DeclaredForm<Membership> = fieldForm({
   load: askedMembership,
-  form: ({ lang }, { id }) => ({
-    path: `${membersPath}/${id}`,
+  form: (visit, row) => ({
+    path: pathOf(visit, row),
     hidden: { act: 'receipt' },
-    button: { label: memberWords.issueReceipt[lang], kind: 'secondary' },
+    button: {
+      label: (earnsReceipt(row) ? memberWords.issueReceipt : receiptWords.cancel)[visit.lang],
+      kind: 'secondary',
+    },
   }),
   act: ({ ctx }, { id }, { once }) => issueReceiptAsTeam(ctx, id, once),
   refusals: { NO_RECEIPT: memberWords.noReceipt },
-  back: (_, { id }) => `${membersPath}/${id}`,
+  back: pathOf,
 });
+
+type Changed = Membership & { readonly changeId: string };
+
+const undoForm: DeclaredForm<Changed> = fieldForm({
+  load: async (visit: Visit): Promise<Changed> => ({
+    ...(await askedMembership(visit)),
+    changeId: await hiddenField(visit, 'change'),
+  }),
+  form: (visit, row) => ({
+    path: pathOf(visit, row),
+    hidden: { act: 'undo', change: row.changeId },
+    button: { label: memberWords.undo[visit.lang], kind: 'secondary' },
+  }),
+  act: ({ ctx }, { id, changeId }, { once }) => undoPaymentChange(ctx, id, changeId, once),
+  refusals: memberRefusals,
+  back: (visit, row) => pathOf(visit, row),
+});
+
+interface MembershipPage {
+  readonly row: Membership | null;
+  readonly year: number;
+  readonly receipts: readonly Receipt[];
+  /** The change to a payment that was just made, while it can be undone. */
+  readonly changeId: string | null;
+}
+
+async function loadPage(visit: Visit): Promise<MembershipPage> {
+  const { ctx, params, url } = visit;
+  if (params['id'] === undefined) return { row: null, year: askedYear(visit), receipts: [], changeId: null };
+  const [row, asked] = [await askedMembership(visit), url.searchParams.get('modification')];
+  const changeId = asked && (await countChanged(ctx, asked)).saved > 0 ? asked : null;
+  return { row, year: row.year, receipts: await readReceipts(ctx.db, [row]), changeId };
+}
+
+function Documents({
+  visit,
+  row,
+  receipts,
+}: {
+  visit: Visit;
+  row: Membership;
+  receipts: readonly Receipt[];
+}): VNode | null {
+  const w = inLang(memberWords, visit.lang);
+  const path = visit.href(`${pathOf(visit, row)}/recu`);
+  const links = [
+    row.slug && needsReceipt(row, receipts) && <receiptForm.Form visit={visit} thing={row} />,
+    earnsReceipt(row) && currentReceipt(row, receipts) && (
+      <a href={path} download>
+        {w.receipt}
+      </a>
+    ),
+    hasAmountDue(row) && (
+      <a href={`${path}?document=appel`} download>
+        {w.request}
+      </a>
+    ),
+  ].filter(Boolean);
+  if (row.passedOn || links.length + receiptsOf(row, receipts).length === 0) return null;
+  return (
+    <section class="stack">
+      <h2>{w.documents}</h2>
+      <Receipts visit={visit} row={row} receipts={receipts} />
+      <div class="row">{links}</div>
+    </section>
+  );
+}
 
 /** /territoire/adherents/nouvelle */
 export const membershipForm: ActScreens = fieldScreens({
-  fields: (visit) => ask.record(memberFields, { organisation: { data: actorSuggestions(visit) } }),
-  load: async (visit) => {
-    const [year, id] = [askedYear(visit), visit.params['id']];
-    const row =
-      id === undefined ? null : found((await readMemberships(visit.ctx)).find((one) => one.id === id));
-    const receipt = row && currentReceipt(row, await readReceipts(visit.ctx.db, [row.id]));
-    return { row, year: row?.year ?? year, receipt };
-  },
-  page: (visit, { row, year, receipt }) => {
-    const w = inLang(memberWords, visit.lang);
+  fields: (visit: Visit, { row }: MembershipPage) =>
+    ask.record(formFieldsOf(row), {
+      organisation: { data: actorSuggestions(visit) },
+      duesCents: duesHint(row, visit.lang),
+    }),
+  load: loadPage,
+  page: (visit, { row, year, receipts, changeId }) => {
+    const { lang } = visit;
+    const w = inLang(memberWords, lang);
+    const shared = { crumbs: [{ path: yearPath(year), label: w.title }], saved: row, button: w.save };
+    if (!row) return { ...shared, title: w.add, values: { year } };
+    const undo = changeId && <undoForm.Form visit={visit} thing={{ ...row, changeId }} />;
     return {
-      title: row ? w.edit : w.add,
-      crumbs: [{ path: yearPath(year), label: w.title }],
-      values: { year },
-      saved: row,
-      button: w.save,
-      after: row && (
+      ...shared,
+      kicker: w.membership(year),
+      title: memberName(row, lang),
+      lead: standingText(row, lang),
+      notice: undo ? { kind: 'success', text: w.done, children: undo } : null,
+      before: (
         <>
           <Payments visit={visit} row={row} />
-          <div class="row">
-            {hasAmountDue(row) && (
-              <a href={visit.href(`${membersPath}/${row.id}/recu?document=appel`)} download>
-                {w.request}
-              </a>
-            )}
-            {!receipt && row.slug && earnsReceipt(row) && <receiptForm.Form visit={visit} thing={row} />}
-            {receipt && (
-              <a href={visit.href(`${membersPath}/${row.id}/recu`)} download>
-                {w.receipt}
-              </a>
-            )}
-            <a href={visit.href(`${membersPath}/selection/suppression?annee=${year}&ligne=${row.id}`)}>
-              {w.delete}
-            </a>
-          </div>
+          <Documents visit={visit} row={row} receipts={receipts} />
+          <h2>{w.edit}</h2>
         </>
+      ),
+      after: (
+        <p>
+          <a href={visit.href(`${membersPath}/selection/suppression?annee=${year}&ligne=${row.id}`)}>
+            {w.deleteOne}
+          </a>
+        </p>
       ),
     };
   },
@@ -92,11 +164,18 @@ export const membershipForm: ActScreens = fieldScreens({
 /** /territoire/adherents/:id */
 export const savedMembershipForms: ActScreens = {
   ...membershipForm,
-  post: byField('act', { receipt: receiptForm.postOn(membershipForm.show), '': membershipForm.post }),
+  post: byField('act', {
+    receipt: receiptForm.postOn(membershipForm.show),
+    undo: undoForm.postOn(membershipForm.show),
+    '': membershipForm.post,
+  }),
 };
 
-/** GET /territoire/adherents/:id/recu */
-export const showReceipt: Screen = async (visit) => duesDownload(visit, await askedMembership(visit));
+/** GET /territoire/adherents/:id/recu?numero= */
+export const showReceipt: Screen = async (visit) => {
+  const [row, number] = [await askedMembership(visit), visit.url.searchParams.get('numero')];
+  return number ? numberedReceipt(visit.ctx, row, number) : duesDownload(visit, row);
+};
 
 /** /territoire/adherents/affichage */
 export const displayForm: ActScreens = actScreens({

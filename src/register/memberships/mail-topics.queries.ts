@@ -4,7 +4,7 @@ import { type MailAbout, type MailTopic, mailAbout } from '#kit/context/mail-top
 import type { ReadDb } from '#kit/db/database.ts';
 import { findScope } from '#people/public.ts';
 import { findMembership, readMemberships } from './queries.ts';
-import { type Membership, owesDues, withoutDuplicates } from './rules.ts';
+import { type Membership, owesDues, surplusOf, withoutDuplicates } from './rules.ts';
 
 /** Null once it is deleted, or a merge has made it a duplicate. */
 async function countedMembership(db: ReadDb, id: string): Promise<Membership | null> {
@@ -34,7 +34,8 @@ export const duesTopic: MailTopic = {
 };
 
 function stated(row: Membership): string {
-  const part = row.partPaidCents ? ` ${row.partPaidCents}` : '';
+  const balance = row.partPaidCents ?? surplusOf(row);
+  const part = balance ? ` ${balance}` : '';
   return `${row.year} ${row.duesCents} ${owesDues(row) ? 'owed' : 'settled'}${part}`;
 }
 

@@ -4,7 +4,8 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Mailed } from '#kit/forms/mailed.ts';
 import { companyAddressees } from '../companies/people.queries.ts';
 import { readCompanySettings } from '../companies/settings.queries.ts';
-import { earnsReceipt } from './receipt.rules.ts';
+import { readReceipts } from './receipt.queries.ts';
+import { earnsReceipt, receiptsOf } from './receipt.rules.ts';
 import type { Membership } from './rules.ts';
 
 export const ifNews: Said = {
@@ -13,6 +14,8 @@ export const ifNews: Said = {
 };
 
 const ifPaid: Said = { fr: 'Si la cotisation est marquée payée', en: 'If the dues are marked as paid' };
+
+const ifReplaced: Said = { fr: 'Si un nouveau reçu est nécessaire', en: 'If a new receipt is needed' };
 
 const companiesAtOnce = 2_000;
 
@@ -44,6 +47,15 @@ export function toPayers(ctx: Ctx, rows: readonly Membership[]): Promise<Mailed 
     ctx,
     paying.map((row) => row.actorId),
   );
+}
+
+/** For the forms of a payment. `maySettle`: the form can add to what was received. */
+export async function mailedByPayment(ctx: Ctx, row: Membership, maySettle: boolean): Promise<Mailed | null> {
+  const hasReceipt = receiptsOf(row, await readReceipts(ctx.db, [row])).some(
+    (one) => one.replacedBy === null,
+  );
+  if (hasReceipt) return toMembers(ctx, [row.actorId], ifReplaced);
+  return maySettle ? mailedByMembership(ctx, row) : null;
 }
 
 /** For the form of a membership, or of a new one whose organisation is still to be typed. */

@@ -4,7 +4,9 @@ import { type TranslatedMail, translatedMail } from '#kit/base/mail-text.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { companyPath, type ListedCompany } from '../companies/company.rules.ts';
 import { membershipTab } from './offer.rules.ts';
-import { amountDue, type Balance, type Membership } from './rules.ts';
+import { lineText, paymentLines } from './payments/lines.rules.ts';
+import type { Receipt } from './receipt.rules.ts';
+import { amountDue, type Balance, type Membership, surplusOf } from './rules.ts';
 
 const words = {
   memberSubject: {
@@ -40,14 +42,26 @@ const words = {
     fr: (amount: string) => `Cotisation à régler : ${amount}.`,
     en: (amount: string) => `Dues to pay: ${amount}.`,
   },
-  partPaid: {
-    fr: (amount: string) => `Nous avons déjà reçu ${amount}.`,
-    en: (amount: string) => `We have already received ${amount}.`,
+  dues: { fr: (amount: string) => `Cotisation : ${amount}.`, en: (amount: string) => `Dues: ${amount}.` },
+  received: {
+    fr: (amount: string) => `Total reçu : ${amount}.`,
+    en: (amount: string) => `Total received: ${amount}.`,
+  },
+  surplus: {
+    fr: (amount: string) => `Trop-perçu : ${amount}.`,
+    en: (amount: string) => `Overpaid: ${amount}.`,
   },
   pay: { fr: 'Payer en ligne :', en: 'Pay online:' },
-  paid: {
-    fr: (amount: string) => `Nous avons bien reçu votre cotisation de ${amount}. Le reçu est joint.`,
-    en: (amount: string) => `We have received your dues of ${amount}. The receipt is attached.`,
+  paid: { fr: 'Votre cotisation est réglée.', en: 'Your dues are paid.' },
+  attached: { fr: 'Le reçu est joint.', en: 'The receipt is attached.' },
+  noticeAttached: { fr: 'Un avis d’annulation est joint.', en: 'A cancellation notice is attached.' },
+  replaced: {
+    fr: (number: number) => `Il annule le reçu n° ${number}.`,
+    en: (number: number) => `It cancels receipt no. ${number}.`,
+  },
+  noticeSubject: {
+    fr: (territory: string, year: number) => `${territory} : annulation du reçu de votre cotisation ${year}`,
+    en: (territory: string, year: number) => `${territory}: receipt for your ${year} dues cancelled`,
   },
   page: {
     fr: 'Si vous avez accès à l’espace de votre entreprise, vous y retrouvez votre adhésion :',
@@ -58,7 +72,7 @@ const words = {
 export interface MemberNews {
   readonly company: string;
   readonly territory: string;
-  readonly membership: Pick<Membership, 'year'> & Balance;
+  readonly membership: Pick<Membership, 'year' | 'payments'> & Balance;
   readonly paymentUrl: string | null;
   readonly paymentDetails: string | null;
 }
@@ -69,14 +83,21 @@ export function memberText(
   lang: Lang,
 ): string {
   const w = inLang(words, lang);
-  const { year, duesCents, paid, partPaidCents } = membership;
-  const amount = duesCents ? formatAmount(paid ? duesCents : amountDue(membership), lang) : null;
-  const received = partPaidCents ? w.partPaid(formatAmount(partPaidCents, lang)) : null;
+  const { year, duesCents, paid, receivedCents } = membership;
+  const [due, surplus] = [amountDue(membership), surplusOf(membership)];
+  const lines =
+    receivedCents === null ? [] : paymentLines(membership).map((one) => `- ${lineText(one, lang)}`);
+  const account = [
+    duesCents !== null && w.dues(formatAmount(duesCents, lang)),
+    ...lines,
+    w.received(formatAmount(receivedCents, lang)),
+    surplus && w.surplus(formatAmount(surplus, lang)),
+  ];
   const waysToPay = paid || duesCents === 0n ? [] : [paymentUrl && `${w.pay}\n${paymentUrl}`, paymentDetails];
   return [
     w.member(territory, company, year),
-    received,
-    amount && w[paid ? 'paid' : 'due'](amount),
+    lines.length > 0 && account.filter(Boolean).join('\n'),
+    paid ? receivedCents && w.paid : due && w.due(formatAmount(due, lang)),
     ...waysToPay,
   ]
     .filter(Boolean)
@@ -88,6 +109,8 @@ interface MemberMail extends Pick<MemberNews, 'membership' | 'paymentUrl' | 'pay
   /** Of the person to greet. */
   readonly name: string | null;
   readonly publicUrl: string;
+  /** The one that is attached. */
+  readonly receipt: Receipt | null;
 }
 
 export function memberMail({
@@ -97,21 +120,23 @@ export function memberMail({
   membership,
   paymentUrl,
   paymentDetails,
+  receipt,
 }: MemberMail): TranslatedMail {
   const territory = company.territory.name;
-  const { year, paid, duesCents } = membership;
+  const { year } = membership;
   return translatedMail((lang) => {
     const w = inLang(words, lang);
     const texts = [
       name && w.greeting(name),
       memberText({ company: company.name, territory, membership, paymentUrl, paymentDetails }, lang),
+      receipt &&
+        [receipt.cents ? w.attached : w.noticeAttached, ...receipt.replaces.map(w.replaced)].join(' '),
       `${w.page}\n${publicUrl}${addressIn(lang, companyPath(company, membershipTab))}`,
     ];
     return {
-      subject:
-        paid && duesCents
-          ? w.receiptSubject(territory, year)
-          : w.memberSubject(territory, company.name, year),
+      subject: receipt
+        ? w[receipt.cents ? 'receiptSubject' : 'noticeSubject'](territory, year)
+        : w.memberSubject(territory, company.name, year),
       body: texts.filter(Boolean).join('\n\n'),
     };
   });

@@ -26,6 +26,7 @@ import { actorFinder } from '../actors/finder.queries.ts';
 import { linkWords } from '../links/messages.ts';
 import { questions, remarks } from './import-words.rules.ts';
 import { memberWords as w } from './messages.ts';
+import { paymentWords } from './payments/messages.ts';
 import { readMemberships } from './queries.ts';
 
 const list = '/territoire/adherents';
@@ -224,7 +225,10 @@ onPeople(
     await lead.submit(ready, w.importCount.fr(2));
     const [lea, tom] = (await readMemberships(world.ctx)).filter((row) => row.year === 2024);
     assert.deepEqual([lea?.paid, tom?.paid], [true, false]);
-    await saveForm(lead, `${list}/${lea?.id}`, { paid: '' });
+    await lead.submit(
+      await lead.get(`${list}/${lea?.id}/paiements/${lea?.payments[0]?.id}`),
+      paymentWords.remove.fr,
+    );
     // The answers are remembered, and the same file does not make her paid again.
     (await upload()).shows(personWords.editedSince, previewWords.nothing);
 

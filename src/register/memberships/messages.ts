@@ -25,6 +25,10 @@ export const memberWords = {
   add: { fr: 'Ajouter une adhésion', en: 'Add a membership' },
   edit: { fr: 'Modifier l’adhésion', en: 'Edit the membership' },
   import: { fr: 'Importer des adhésions', en: 'Import memberships' },
+  membership: { fr: (year: number) => `Adhésion ${year}`, en: (year: number) => `${year} membership` },
+  documents: { fr: 'Documents', en: 'Documents' },
+  openPayments: { fr: 'Paiements et reçus', en: 'Payments and receipts' },
+  deleteOne: { fr: 'Supprimer l’adhésion', en: 'Delete the membership' },
   importYear: { fr: 'Année', en: 'Year' },
   importCount: {
     fr: (count: number) => `Importer ${counted(count, 'fr', 'adhésion')}`,
@@ -37,8 +41,8 @@ export const memberWords = {
   save: { fr: 'Enregistrer', en: 'Save' },
   issueReceipt: { fr: 'Établir le reçu', en: 'Issue the receipt' },
   noReceipt: {
-    fr: 'Pour établir un reçu, il faut une organisation de l’annuaire, une cotisation payée et son montant.',
-    en: 'A receipt needs an organisation in the directory, paid dues and their amount.',
+    fr: 'Pour établir un reçu, il faut une organisation de l’annuaire et un paiement dont le montant est connu et la date passée.',
+    en: 'A receipt needs an organisation in the directory, and a payment with a known amount that is not dated in the future.',
   },
   receipt: { fr: 'Télécharger le reçu', en: 'Download the receipt' },
   request: { fr: 'Appel de cotisation (PDF)', en: 'Request for payment (PDF)' },
@@ -76,12 +80,13 @@ export const memberWords = {
       markPaid: 'Les cotisations de ces adhésions seront marquées comme payées.',
       renew:
         'Chaque adhérent est ajouté à l’année suivante, dans la même catégorie, avec une cotisation à régler.',
-      delete: 'Ces adhésions seront supprimées. Les organisations restent dans l’annuaire.',
+      delete:
+        'Ces adhésions seront supprimées, avec leurs paiements. Les organisations restent dans l’annuaire.',
     },
     en: {
       markPaid: 'The dues of these memberships will be marked as paid.',
       renew: 'Each member is added to the following year, in the same category, with dues to pay.',
-      delete: 'These memberships will be deleted. Organisations stay in the directory.',
+      delete: 'These memberships will be deleted, with their payments. Organisations stay in the directory.',
     },
   },
   memberships: { fr: 'Gérer les adhésions', en: 'Manage memberships' },
@@ -140,6 +145,12 @@ export const memberWords = {
     fr: (count: number) => `${counted(count, 'fr', 'adhésion supprimée', 'adhésions supprimées')}.`,
     en: (count: number) => `${counted(count, 'en', 'membership')} deleted.`,
   },
+  deletedPayments: {
+    fr: (count: number) =>
+      `Les paiements de l’année choisie seront supprimés aussi. La sélection compte ${counted(count, 'fr', 'adhésion')} avec un paiement.`,
+    en: (count: number) =>
+      `The payments of the chosen year will be deleted too. The selection has ${counted(count, 'en', 'membership')} with a payment.`,
+  },
   noChange: { fr: 'Aucune adhésion n’a été modifiée.', en: 'No membership was changed.' },
   done: { fr: 'Modification enregistrée.', en: 'Change saved.' },
   undo: { fr: 'Annuler', en: 'Undo' },
@@ -170,6 +181,26 @@ export const memberRefusals = {
   PAYMENT_UNPAID: {
     fr: 'Marquez la cotisation comme payée, ou effacez la date, le moyen et la référence du paiement.',
     en: 'Mark the dues as paid, or clear the payment’s date, method and reference.',
+  },
+  DAY_TO_COME: {
+    fr: 'Cette date est dans le futur. Enregistrez le paiement le jour où il est effectué.',
+    en: 'This date is in the future. Record the payment on the day it is made.',
+  },
+  DAY_TOO_OLD: {
+    fr: 'Cette date précède l’adhésion de plus de trois ans. Vérifiez l’année.',
+    en: 'This date is more than three years before the membership. Check the year.',
+  },
+  AMOUNT_ABSURD: {
+    fr: 'Une cotisation ou un paiement ne peut pas dépasser un million d’euros. Vérifiez le montant.',
+    en: 'Dues and payments cannot exceed one million euros. Check the amount.',
+  },
+  REFUND_TOO_LARGE: {
+    fr: 'Les remboursements dépasseraient les paiements reçus. Corrigez ou supprimez le remboursement.',
+    en: 'The refunds would exceed the payments received. Correct or delete the refund.',
+  },
+  REFUND_TOO_EARLY: {
+    fr: 'Un remboursement ne peut pas précéder le premier paiement.',
+    en: 'A refund cannot come before the first payment.',
   },
   MEMBER_UNNAMED: {
     fr: 'Saisissez une organisation ou le nom d’une personne.',

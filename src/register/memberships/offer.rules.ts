@@ -3,7 +3,8 @@ import { sha256 } from '#kit/base/ids.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { plainText } from '#kit/base/text.ts';
 import type { CompanySettings, Rate } from '../companies/settings.rules.ts';
-import { amountDue, type Balance, type Membership, type Terms } from './rules.ts';
+import { memberWords } from './messages.ts';
+import { amountDue, type Balance, type Membership, surplusOf, type Terms } from './rules.ts';
 
 /** Under /mon-entreprise. */
 export const membershipTab = '/adhesion';
@@ -39,13 +40,23 @@ export function renewalPrice(rates: readonly Rate[], last: Partial<Price> = {}):
   return rate ? priceOf(rate) : { category, duesCents };
 }
 
-/** Of dues that are paid in part. */
-export function balanceText(row: Balance, lang: Lang): string {
-  const [received, due] = [row.receivedCents, amountDue(row)].map((cents) => formatAmount(cents, lang));
+/** What was received, and what is left to pay or was paid in excess. Null where the dues and their status say it all. */
+export function balanceText(row: Balance, lang: Lang): string | null {
+  const surplus = surplusOf(row);
+  if (!row.partPaidCents && !surplus) return null;
+  const [received, rest] = [row.receivedCents, surplus ?? amountDue(row)].map((cents) =>
+    formatAmount(cents, lang),
+  );
   return {
-    fr: `déjà reçu\u00a0: ${received}, reste à payer\u00a0: ${due}`,
-    en: `received: ${received}, outstanding: ${due}`,
+    fr: `déjà reçu\u00a0: ${received}, ${surplus ? 'trop-perçu' : 'reste à payer'}\u00a0: ${rest}`,
+    en: `received: ${received}, ${surplus ? 'overpaid' : 'outstanding'}: ${rest}`,
   }[lang];
+}
+
+/** « Start-up · 300 € · Payée en partie · déjà reçu : 100 €, reste à payer : 200 € » */
+export function standingText(row: Balance & Price, lang: Lang): string {
+  const status = memberWords[row.paid ? 'paid' : row.partPaidCents ? 'partPaid' : 'unpaid'][lang];
+  return [priceText(row, lang), status, balanceText(row, lang)].filter(Boolean).join(' · ');
 }
 
 export function priceText({ category, duesCents }: Price, lang: Lang): string {

@@ -29,7 +29,7 @@ onPeople(
     assert.deepEqual(faultyFields(await api.send('PATCH', path, { partPaidCents: 70_000 })), [
       'partPaidCents',
     ]);
-    await saveForm(team, form, { partPaidCents: '250' });
+    await saveForm(team, `${form}/paiements/nouveau`, { cents: '250' });
     assert.match(
       (await team.get(membersPath)).root.querySelector('.list tbody tr')?.text ?? '',
       /600.*250.*350/s,
@@ -46,7 +46,7 @@ onPeople(
     const [row] = await exported(team, await team.get(`${membersPath}?paiement=non`));
     assert.deepEqual(
       Object.values(row ?? {})
-        .slice(-2)
+        .slice(-4, -2)
         .map(Number),
       [250, 350],
     );
@@ -77,7 +77,7 @@ onPeople(
     await lead.send(renewal.form(memberWords.renew));
     await storedRow(world, 'register.membership', { year: 2027, part_paid_cents: null });
 
-    await saveForm(lead, form, { partPaidCents: '600' });
+    await saveForm(lead, `${form}/paiements/nouveau`, { cents: '350' });
     assert.partialDeepStrictEqual(await read(), { paid: true, partPaidCents: null });
     await runTask(world, 'memberships');
     await storedRow(world, 'register.dues_receipt', { number: 2, cents: 60_000 });

@@ -38,6 +38,8 @@ export interface MembershipValues extends Omit<MemberValues, keyof Payment | 'pa
 export interface Membership extends MembershipValues, Account, Standing {
   /** Of a duplicate that a merge left: its payments, which count for the membership that is kept. */
   readonly passedOn?: readonly DuesPayment[];
+  /** The id of that membership. */
+  readonly passedTo?: string;
   /** The same for one member in every year. It outlives an erasure. */
   readonly holder: string;
   /** Null unless the organisation is listed in the directory. */
@@ -174,13 +176,14 @@ export function withMergedPayments(all: readonly Membership[]): Membership[] {
   const changed = new Map<string, Membership>();
   const groups = Map.groupBy(all, ({ id, actorId, year }) => `${actorId ?? id} ${year}`);
   for (const rows of groups.values()) {
-    const duplicates = rows.length > 1 ? duplicatesAmong(rows).filter((row) => row.partPaidCents) : [];
+    const duplicates =
+      rows.length > 1 ? duplicatesAmong(rows).filter((row) => countedPayments(row).length > 0) : [];
     const [kept] = duplicates.length > 0 ? withoutDuplicates(rows) : [];
     if (!kept) continue;
     const payments = [...duplicates, kept].flatMap((row) => row.payments);
     changed.set(kept.id, withStanding({ ...kept, payments }));
     for (const row of duplicates)
-      changed.set(row.id, withStanding({ ...row, payments: [], passedOn: row.payments }));
+      changed.set(row.id, withStanding({ ...row, payments: [], passedOn: row.payments, passedTo: kept.id }));
   }
   return all.map((row) => changed.get(row.id) ?? row);
 }
@@ -290,6 +293,16 @@ export function additions(
 /** An unknown amount may be owed; a free membership is not. */
 export function owesDues(row: Balance): boolean {
   return amountDue(row) !== 0n;
+}
+
+/** What was received above the dues. Null if there is none, or an amount is unknown. */
+export function surplusOf({
+  duesCents,
+  receivedCents,
+}: Pick<Balance, 'duesCents' | 'receivedCents'>): Cents | null {
+  return duesCents !== null && receivedCents !== null && receivedCents > duesCents
+    ? receivedCents - duesCents
+    : null;
 }
 
 /** What is left to pay. Null for unpaid dues of an unknown amount. */

@@ -41,10 +41,7 @@ const surveyAnswers: HistorySource = async ({ ctx, lang }, subject, limit) =>
 async function membershipEntries({ ctx, lang, company }: CompanyVisit): Promise<HistoryEntry[]> {
   const w = inLang(joiningWords, lang);
   const held = withoutDuplicates(await readMemberships(ctx, [company.id]));
-  const receipts = await readReceipts(
-    ctx.db,
-    held.map((one) => one.id),
-  );
+  const receipts = await readReceipts(ctx.db, held);
   const common = { kind: 'change', path: companyPath(company, membershipTab) } as const;
   return held.flatMap((membership) => {
     const { id, year, paid } = membership;
@@ -56,7 +53,7 @@ async function membershipEntries({ ctx, lang, company }: CompanyVisit): Promise<
       title: w.membership(year),
       details: [priceText(membership, lang) || null, paid && !receipt ? w.paid : null],
     };
-    if (!receipt) return [recorded];
+    if (!receipt?.cents) return [recorded];
     const details = [formatAmount(receipt.cents, lang)];
     return [
       { ...common, when: receipt.at, label: historyWords.receipt[lang], title: w.dues(year), details },

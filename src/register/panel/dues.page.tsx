@@ -79,7 +79,7 @@ function Memberships({ visit, record, rows, counted }: MembershipsProps): VNode 
               <span>
                 {[
                   duesCents !== null && formatAmount(duesCents, lang),
-                  partPaidCents && balanceText(membership, lang),
+                  balanceText(membership, lang),
                   category,
                 ]
                   .filter(Boolean)
@@ -88,6 +88,10 @@ function Memberships({ visit, record, rows, counted }: MembershipsProps): VNode 
               {!paid && counted.includes(membership) && (
                 <paymentForm.Form visit={visit} thing={thing} about={about} />
               )}
+              <a href={visit.href(`${membersPath}/${id}`)} data-turbo-frame="_top">
+                {w.openPayments}
+                <span class="visually-hidden"> ({about})</span>
+              </a>
             </div>
             <duesForm.Form
               visit={visit}

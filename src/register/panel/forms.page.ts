@@ -29,10 +29,11 @@ import { type Contact, readContacts, readDeleted } from '../contacts/queries.ts'
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { type FollowUpForms, followUpForms, followUpHandlers } from '../follow-ups/forms.page.ts';
 import { saveMembership } from '../memberships/actions.ts';
-import { memberFields } from '../memberships/fields.rules.ts';
+import { formFieldsOf } from '../memberships/fields.rules.ts';
 import { refusals as memberRefusals } from '../memberships/forms.page.tsx';
 import { mailedByMembership, toMembers, toPayers } from '../memberships/mailed.component.ts';
 import type { Price } from '../memberships/offer.rules.ts';
+import { duesHint } from '../memberships/payments/lines.rules.ts';
 import { readMemberships } from '../memberships/queries.ts';
 import type { Membership } from '../memberships/rules.ts';
 import type { Need } from '../need-data/need.rules.ts';
@@ -171,20 +172,11 @@ async function loadDues(visit: Visit): Promise<DuesOnActor> {
   return { actor, membership: rowWithId(await readMemberships(visit.ctx, [actor.id]), id) };
 }
 
-const { year, category, duesCents, paid, paidOn, paymentMethod, paymentReference, partPaidCents } =
-  memberFields;
-
 export const duesForm: DeclaredForm<DuesOnActor> = fieldForm({
-  fields: ask.record({
-    year,
-    category,
-    duesCents,
-    paid,
-    paidOn,
-    paymentMethod,
-    paymentReference,
-    partPaidCents,
-  }),
+  fields: (visit: Visit, { membership }: DuesOnActor) => {
+    const { organisation: _organisation, name: _name, email: _email, ...terms } = formFieldsOf(membership);
+    return ask.record(terms, { duesCents: duesHint(membership, visit.lang) });
+  },
   load: loadDues,
   form: (visit, thing) => ({
     ...sentTo(visit, 'dues', thing, thing.membership?.id),

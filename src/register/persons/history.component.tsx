@@ -93,7 +93,7 @@ export function PersonHistory({ visit: { lang, href }, dues, events, mail }: Pro
       day: one.paidOn ?? String(one.year),
       ...(one.paidOn === null && { when: '' }),
       details: line(
-        one.partPaidCents ? balanceText(one, lang) : w[duesState(one)],
+        balanceText(one, lang) ?? w[duesState(one)],
         one.duesCents === null ? w.unknownAmount : formatAmount(one.duesCents, lang),
         one.organisation ?? one.name,
       ),

@@ -41,7 +41,7 @@ export async function enrolMembers(
     const news = {
       company: row.organisation,
       territory: writer.acting.organisationName,
-      membership: { ...row, receivedCents: 0n, partPaidCents: null },
+      membership: { ...row, payments: [], receivedCents: 0n, partPaidCents: null },
       paymentUrl,
       paymentDetails,
     };

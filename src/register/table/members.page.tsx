@@ -39,12 +39,14 @@ import {
   yearPath,
 } from '../memberships/list.page.tsx';
 import { memberWords } from '../memberships/messages.ts';
-import { balanceText, priceText } from '../memberships/offer.rules.ts';
+import { standingText } from '../memberships/offer.rules.ts';
+import { exportedLines } from '../memberships/payments/lines.rules.ts';
 import { readMemberships } from '../memberships/queries.ts';
 import {
   amountDue,
   type Membership,
   membersPath,
+  surplusOf,
   withoutDuplicates,
   yearTotals,
 } from '../memberships/rules.ts';
@@ -121,6 +123,9 @@ async function memberRows(
       ...membership,
       paidCents,
       dueCents,
+      surplusCents:
+        paidCents === null || membership.duesCents === null ? null : (surplusOf(membership) ?? 0n),
+      lines: exportedLines(membership),
       editedId,
       slug: actor?.slug ?? '',
       rank: actor?.rank ?? 0,
@@ -245,12 +250,6 @@ export async function memberList(visit: Visit): Promise<List<MemberRow>> {
   return (await memberTable(visit)).list;
 }
 
-function duesText(row: Membership, lang: Lang): string {
-  const w = inLang(memberWords, lang);
-  const standing = row.partPaidCents ? [w.partPaid, balanceText(row, lang)] : [row.paid ? w.paid : w.unpaid];
-  return [priceText(row, lang), ...standing].filter(Boolean).join(' · ');
-}
-
 /** The organisation's panel, or else the little that is known of the member. */
 async function memberPanel(
   visit: Visit,
@@ -264,7 +263,7 @@ async function memberPanel(
     <>
       {!panel && row.organisation && <p class="muted">{w.unlisted}</p>}
       {!panel && <p>{[row.organisation && row.name, row.email].filter(Boolean).join(', ')}</p>}
-      <p>{`${w.dues} ${row.year} · ${duesText(row, visit.lang)}`}</p>
+      <p>{`${w.dues} ${row.year} · ${standingText(row, visit.lang)}`}</p>
       <p>
         <a href={visit.href(`${membersPath}/${row.id}`)} data-turbo-frame="_top">
           {w.edit}

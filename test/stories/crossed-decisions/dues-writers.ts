@@ -27,7 +27,7 @@ async function typeCell({ team }: Life, { name }: Account, cells: Record<string,
 }
 
 /** Through the form, the API or, where the field has one, its cell. */
-async function write(life: Life, account: Account, ways: { form: object; API: object; cell?: object }) {
+async function write(life: Life, account: Account, ways: { form?: object; API: object; cell?: object }) {
   const way = life.pick(...Object.keys(ways));
   if (way === 'form') await saveForm(life.team, `${members}/${account.id}`, ways.form);
   else if (way === 'API') await life.api.done('PATCH', `/memberships/${account.id}`, ways.API);
@@ -43,7 +43,6 @@ const writeDues = (life: Life, account: Account) =>
 
 const writeTotal = (life: Life, account: Account) =>
   write(life, account, {
-    form: { partPaidCents: String(account.received) },
     API: { partPaidCents: account.received * 100 },
   });
 
@@ -105,7 +104,6 @@ export const moves: Record<string, Move> = {
       if (life.pick('kept', 'unticked', 'unticked') === 'kept') return;
       await life.check();
       await write(life, account, {
-        form: { paid: '' },
         API: { paid: false },
         cell: { dues_paid_2026: 'Non' },
       });
@@ -245,7 +243,7 @@ export const coveredElsewhere: Record<string, string[]> = {
   [story('memberships/payments/payments')]: [
     `POST ${members}/:id/paiements/nouveau`,
     `POST ${members}/:id/paiements/:payment`,
-    'action remove',
+    'action undo',
     'action receipt',
     'POST /api/v1/memberships',
     'register/memberships/payments/actions.ts',

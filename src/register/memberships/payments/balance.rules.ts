@@ -1,6 +1,6 @@
 // What a membership has received, and whether that settles it. Every reader and writer derives both here, from the payments.
 import type { Cents } from '#kit/base/money.ts';
-import { joinedPayments, noPayment, type Payment } from '../payment.rules.ts';
+import { joinedPayments, noPayment, type Payment, paymentOf } from '../payment.rules.ts';
 
 /** What a file said of a payment. It has no amount if the file gave none, or only a total. */
 export interface ImportedPayment extends Pick<Payment, 'paidOn' | 'paymentReference'> {
@@ -12,7 +12,7 @@ export interface DuesPayment extends Payment {
   readonly id: string | null;
   /** Where it was recorded. After a merge, it may count for another membership. */
   readonly membershipId: string;
-  /** Null for dues that were marked as paid without an amount. */
+  /** Negative for a refund. Null for dues that were marked as paid without an amount. */
   readonly cents: Cents | null;
   /** Recorded by marking the dues as paid: its amount is what the other payments left. */
   readonly isBalance: boolean;
@@ -32,7 +32,7 @@ export interface Account {
 /** The details are those of paid dues. */
 export interface Standing extends Payment {
   readonly paid: boolean;
-  /** Null if a payment has no amount. */
+  /** Less the refunds. Null if a payment has no amount. */
   readonly receivedCents: Cents | null;
   /** What was received of dues that are not settled. */
   readonly partPaidCents: Cents | null;
@@ -40,6 +40,15 @@ export interface Standing extends Payment {
 
 export function countedPayments({ payments }: Pick<Account, 'payments'>): DuesPayment[] {
   return payments.filter((one) => !one.isRemoved);
+}
+
+export function isRefund({ cents }: Pick<DuesPayment, 'cents'>): boolean {
+  return cents !== null && cents < 0n;
+}
+
+/** The counted ones, without the refunds. */
+export function incomingPayments(row: Pick<Account, 'payments'>): DuesPayment[] {
+  return countedPayments(row).filter((one) => !isRefund(one));
 }
 
 /** Of those that have an amount. */
@@ -55,12 +64,18 @@ function isSettled(
   return counted.length > 0 && (totalOf(counted) >= duesCents || counted.some((one) => one.cents === null));
 }
 
+/** Dues that were marked as paid have the day and the reference given then. The methods are those of every payment. */
+function detailsOf(incoming: readonly DuesPayment[]): Payment {
+  const [all, last] = [joinedPayments(incoming), incoming.at(-1)];
+  return last?.isBalance ? { ...paymentOf(last), paymentMethod: all.paymentMethod } : all;
+}
+
 export function withStanding<Row extends Omit<Account, 'id'>>(row: Row): Row & Standing {
   const counted = countedPayments(row);
   const [paid, total] = [isSettled(row.duesCents, counted), totalOf(counted)];
   return {
     ...row,
-    ...(paid ? joinedPayments(counted.at(-1)?.isBalance ? counted.slice(-1) : counted) : noPayment),
+    ...(paid ? detailsOf(incomingPayments(row)) : noPayment),
     paid,
     receivedCents: counted.some((one) => one.cents === null) ? null : total,
     partPaidCents: paid ? null : total || null,

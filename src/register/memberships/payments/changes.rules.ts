@@ -1,17 +1,19 @@
 // Turns what a form, a cell, a selection, a file or the API says about dues into payments that are recorded, corrected or removed.
 import type { Cents } from '#kit/base/money.ts';
-import { noPayment, type Payment, paymentKeys } from '../payment.rules.ts';
+import { noPayment, type Payment, paymentKeys, paymentOf } from '../payment.rules.ts';
 import {
   type Account,
   countedPayments,
   type DuesPayment,
+  incomingPayments,
+  isRefund,
   type Standing,
   totalOf,
   withStanding,
 } from './balance.rules.ts';
 
 type Held = Account & Standing;
-type PaymentChange = Partial<Omit<DuesPayment, 'id' | 'membershipId'>>;
+type PaymentChange = Partial<Omit<DuesPayment, 'id'>>;
 
 export function withPayment<Row extends Account>(row: Row, given: PaymentChange): Row & Standing {
   const payment: DuesPayment = {
@@ -42,6 +44,30 @@ export function withCorrected<Row extends Held>(row: Row, payment: DuesPayment, 
   return withChanged(row, payment, { ...change, totalCents, isBalance });
 }
 
+/** A balance that is restored beside other payments keeps the amount that it had. */
+export function withRestored<Row extends Held>(row: Row, payment: DuesPayment): Row {
+  const isRest = payment.cents === restAfter(row, countedPayments(row));
+  return withChanged(row, payment, {
+    isRemoved: false,
+    isBalance: payment.isBalance && (isRest || payment.cents === null),
+  });
+}
+
+/**
+ * `cents` is negative. The payments then keep their amounts, whatever the dues become. After a merge, the refund is recorded on a
+ * membership that received enough, so that it follows its payment when they are separated.
+ */
+export function withRefund<Row extends Held>(row: Row, given: PaymentChange): Row {
+  const [amount, counted] = [-(given.cents ?? 0n), countedPayments(row)];
+  const refunded = [...counted, ...counted.filter((one) => one.cents === amount)].findLast(
+    ({ membershipId }) => totalOf(counted.filter((one) => one.membershipId === membershipId)) >= amount,
+  );
+  const payments = row.payments.map((one) =>
+    one.isBalance && one.cents && !one.isRemoved ? { ...one, isBalance: false } : one,
+  );
+  return withPayment({ ...row, payments }, { ...given, membershipId: refunded?.membershipId ?? row.id });
+}
+
 /** What the dues leave to pay after these payments. */
 function restAfter({ duesCents }: Account, payments: readonly DuesPayment[]): Cents | null {
   if (duesCents === null) return null;
@@ -55,7 +81,7 @@ export function withDues<Row extends Held>(row: Row, duesCents: Cents | null): R
   const counted = countedPayments(row);
   const balance = row.paid && counted.findLast((one) => one.isBalance);
   const changed = withStanding({ ...row, duesCents });
-  const last = counted.at(-1);
+  const last = incomingPayments(row).at(-1);
   // Paid dues stay paid when their amount is emptied.
   if (!balance && last && duesCents === null && row.paid && totalOf(counted) === row.duesCents)
     return withChanged(changed, last, { isBalance: true });
@@ -70,11 +96,17 @@ export function markedPaid<Row extends Held>(row: Row, given: PaymentChange = {}
   return withPayment(row, { cents: restAfter(row, countedPayments(row)), isBalance: true, ...given });
 }
 
-/** Removes the payment that settled the dues. Earlier ones stay. */
+/** The payment that settled paid dues. */
+export function settlingPayment(row: Held): DuesPayment | undefined {
+  const incoming = row.paid ? incomingPayments(row) : [];
+  return incoming.findLast((one) => one.isBalance) ?? incoming.at(-1);
+}
+
+/** Removes the payment that settled the dues, and a refund that nothing covers then. Earlier payments stay. */
 export function markedUnpaid<Row extends Held>(row: Row): Row {
   const counted = countedPayments(row);
-  const last = counted.findLast((one) => one.isBalance) ?? counted.at(-1);
-  return row.paid && last ? markedUnpaid(withChanged(row, last, { isRemoved: true })) : row;
+  const last = totalOf(counted) < 0n ? counted.findLast(isRefund) : settlingPayment(row);
+  return last ? markedUnpaid(withChanged(row, last, { isRemoved: true })) : row;
 }
 
 /**
@@ -93,8 +125,7 @@ export function markedPaidAgain<Row extends Held>(row: Row, isUndo: boolean): Ro
 
 /** A higher total is a new payment. A lower one corrects the latest. */
 function withTotal<Row extends Held>(row: Row, total: Cents): Row {
-  const counted = countedPayments(row);
-  const [excess, last] = [totalOf(counted) - total, counted.at(-1)];
+  const [excess, last] = [totalOf(countedPayments(row)) - total, incomingPayments(row).at(-1)];
   if (excess < 0n) return withPayment(row, { cents: -excess });
   if (excess === 0n || !last) return row;
   const cents = (last.cents ?? 0n) - excess;
@@ -103,13 +134,13 @@ function withTotal<Row extends Held>(row: Row, total: Cents): Row {
 
 /** The details of paid dues go to their last payment, less what the membership shows of the others. */
 export function withDetails<Row extends Held>(row: Row, details: Partial<Payment>): Row {
-  const counted = countedPayments(row);
-  const last = counted.at(-1);
+  const incoming = incomingPayments(row);
+  const last = incoming.at(-1);
   if (!row.paid || !last) return row;
-  const others = last.isBalance ? [] : counted.slice(0, -1);
   const changed = paymentKeys.flatMap((key) => {
     const value = details[key];
-    if (value === undefined || value === row[key]) return [];
+    if (value === undefined || value === row[key] || (value !== null && value === last[key])) return [];
+    const others = last.isBalance && key !== 'paymentMethod' ? [] : incoming.slice(0, -1);
     const own = value
       ?.split(', ')
       .filter((part) => key === 'paidOn' || others.every((one) => one[key] !== part));
@@ -129,7 +160,8 @@ export function withStatement<Row extends Held>(row: Row, said: Statement): Row 
   const { duesCents = row.duesCents, paid, partPaidCents } = said;
   // Before the dues change, so that lowering them to what is left does not cost an earlier payment.
   const changed = withDues(paid === false ? markedUnpaid(row) : row, duesCents);
-  if (paid) return withDetails(markedPaid(changed), said);
+  if (paid && !changed.paid) return markedPaid(changed, paymentOf({ ...noPayment, ...said }));
+  if (paid) return withDetails(changed, said);
   const isTotal = partPaidCents !== undefined && (paid === false || !row.paid);
   return withDetails(isTotal ? withTotal(changed, partPaidCents ?? 0n) : changed, said);
 }

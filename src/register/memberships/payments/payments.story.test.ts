@@ -41,16 +41,20 @@ onPeople('each payment is listed, and can be added, corrected and removed', asyn
   assert.deepEqual((await team.send(blank)).refusals(paymentRefusals), { cents: 'AMOUNT_NEEDED' });
   const adding = (await team.follow(await team.get(page), paymentWords.add)).form(memberWords.save);
   const listed = await team.send(adding, { cents: '250', paidOn: '02/11/2026', paymentMethod: 'Chèque' });
-  listed.shows('Chèque', (lang) => paymentWords.excess[lang]('50 €'));
+  listed.shows('Chèque', 'trop-perçu : 50 €');
   assert.deepEqual([await standing(), await received()], ['paid', 35_000n]);
-  await undo(team, await save(team, [(await rowsOf(team))[0], { dues_paid_2026: 'Non' }]));
+  const unticked = await save(team, [(await rowsOf(team))[0], { dues_paid_2026: 'Non' }]);
+  assert.match(JSON.stringify(unticked), /Paiement de 250\s€ le 2\snovembre\s2026/);
   assert.equal(await received(), 35_000n);
   const { id } = await storedRow(world, 'register.dues_payment', { cents: 25_000 });
   await saveForm(team, `${page}/paiements/${id}`, { cents: '25' });
   assert.equal(await standing(), 12_500);
   await team.send((await team.get(`${page}/paiements/${id}`)).form(paymentWords.remove));
   assert.equal(await standing(), 10_000);
-  assert.equal((await team.get(`${page}/paiements/${id}`)).status, 404);
+  await team.send((await team.follow(await team.get(page), paymentWords.restore)).form(paymentWords.restore));
+  assert.equal(await standing(), 12_500);
+  await team.send((await saveForm(team, `${page}/paiements/${id}`, { cents: '30' })).form(memberWords.undo));
+  assert.equal(await standing(), 12_500);
   assert.equal(JSON.parse((await team.get('/journal/verification?format=json')).body).intact, true);
 });
 
@@ -72,7 +76,7 @@ onPeople('the payments of merged profiles count together until they are separate
   assert.partialDeepStrictEqual(await membershipYear(world.ctx, 2026), { duesPaidCents: 30_000n, unpaid: 0 });
   await second.issueReceipt();
   const { document } = await storedRow(world, 'register.dues_receipt', { cents: 30_000 });
-  assert.match(String(document), /remplace le reçu n°\s2.*remplace le reçu n°\s1/);
+  assert.match(String(document), /remplace le reçu n°\s1.*remplace le reçu n°\s2/);
   await separateProfile(first.team, 'orvalys');
   assert.deepEqual([await first.standing(), await second.standing()], [10_000, 20_000]);
 });
@@ -93,8 +97,11 @@ onPeople('a cell settles dues as the form does, and a mistaken tick costs no pay
   await undo(team, lowered);
   assert.equal(await standing(), 10_000);
   for (const paid of [true, false]) await api.done('PATCH', `/memberships/${id}`, { paid });
-  for (const paid of ['yes', '']) await saveForm(team, page, { paid });
   assert.equal(await standing(), 10_000);
+  const marking = (await team.get(page)).form(memberWords.save);
+  for (const _ of [1, 2]) (await team.send(marking, { paid: true })).withStatus(200);
+  await saveForm(team, page, { paid: '', partPaidCents: '1' });
+  assert.equal(await standing(), 'paid');
 });
 
 onPeople('an erasure removes the payer’s name from every copy of a reference', async (world) => {

@@ -1,6 +1,6 @@
 // The only SQL that writes payments. Callers hold the memberships' lock.
 import { type RawBuilder, sql } from 'kysely';
-import { newId } from '#kit/base/ids.ts';
+import { isId, newId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
@@ -36,7 +36,11 @@ export async function storePayments(
     .flatMap((row) =>
       row.payments.map(({ imported, ...one }) => ({
         ...one,
-        ...(one.id === null && { id: newId(at), membershipId: row.id }),
+        // An import plans payments for memberships that have no id yet.
+        ...(one.id === null && {
+          id: newId(at),
+          membershipId: isId(one.membershipId) ? one.membershipId : row.id,
+        }),
         imported: imported && {
           cents: imported.cents,
           paidOn: imported.paidOn,
@@ -118,7 +122,7 @@ export async function eraseReferences(
     const text = sql`concat_ws(' ', ${reference}, jsonb_path_query_array(${kept}, 'strict $.**.reference', silent => true))`;
     await sql`update ${sql.id('register', table)} as r set ${sql.join(cleared)},
         ${sql.id(column)} = case when ${reference} is not null
-          and exists (select from register.dues_receipt where membership_id = m.id) then ${erasedReference} end
+          and exists (select from register.dues_receipt where membership_id = m.id or m.id = any(also_for)) then ${erasedReference} end
       from register.membership as m where m.id = ${sql.id('r', key)}
         and (${reference} <> ${erasedReference} or ${kept}::text ~ ${storedReference}) and ${isErased(text)}`.execute(
       tx,
