@@ -1251,7 +1251,7 @@ CREATE TABLE council.secret_ballot (
   CHECK (choice IN ('for', 'against', 'abstain', 'blank', 'null', 'candidate'))
 );
 CREATE INDEX secret_ballot_vote ON council.secret_ballot (vote_id);
-CREATE TRIGGER secret_ballot_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON council.secret_ballot FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
+CREATE TRIGGER secret_ballot_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON council.secret_ballot FOR EACH STATEMENT WHEN (pg_trigger_depth() = 0) EXECUTE FUNCTION journal.refuse_change();
 
 CREATE TABLE council.secret_voter (
   vote_id uuid NOT NULL,
@@ -1497,6 +1497,7 @@ CREATE TABLE council.vote (
   CHECK (state IN ('open', 'closed', 'proclaimed', 'annulled'))
 );
 CREATE UNIQUE INDEX vote_open_once ON council.vote (item_id) WHERE state = 'open';
+CREATE TRIGGER secret_vote_ended AFTER UPDATE OF state ON council.vote FOR EACH ROW WHEN (new.mode = 'secret' AND old.state = 'open' AND new.state <> 'open') EXECUTE FUNCTION council.reorder_secret_ballots();
 
 CREATE TABLE council.vote_candidate (
   vote_id uuid NOT NULL,
@@ -1758,4 +1759,15 @@ begin
     raise exception 'SITTING_CANCELLED';
   end if;
   return new;
+end $function$;
+
+CREATE OR REPLACE FUNCTION council.reorder_secret_ballots()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+begin
+  with taken as (delete from council.secret_ballot where vote_id = new.id returning choice, candidacy_id)
+  insert into council.secret_ballot (id, vote_id, choice, candidacy_id)
+  select gen_random_uuid(), new.id, choice, candidacy_id from taken order by 1;
+  return null;
 end $function$;

@@ -700,7 +700,7 @@ CREATE TABLE register.dues_receipt (
   document text NOT NULL,
   at timestamptz NOT NULL,
   payment jsonb,
-  replaces integer[] NOT NULL DEFAULT '{}'::integer[],
+  replaces jsonb NOT NULL DEFAULT '[]'::jsonb,
   also_for uuid[] NOT NULL DEFAULT '{}'::uuid[],
   PRIMARY KEY (id),
   CONSTRAINT receipt_number_once UNIQUE (territory_id, number),

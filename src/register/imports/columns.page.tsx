@@ -31,7 +31,7 @@ import { faultsOf } from './choice-faults.messages.ts';
 import { actorsTargetOf, rowsOfFile, thisYear } from './choices.actions.ts';
 import { draftChoices, type EarlierChoices, earlierChoices } from './choices.queries.ts';
 import { type AskedReading, proposeChoices, repeatsCompanies } from './choices.rules.ts';
-import { askAboutDues, longListNotes } from './dues/questions.page.ts';
+import { askAboutDues } from './dues/questions.page.ts';
 import { firstFactsChoices } from './facts/first-choices.rules.ts';
 import { townContext } from './facts/towns.queries.ts';
 import { previewFacts } from './facts.actions.ts';
@@ -334,11 +334,7 @@ async function draw(
   const other = view.target === factsTarget ? actors : factsTarget;
   const otherQuery = new URLSearchParams({ contenu: other.name, feuille: view.sheet.name });
   if (view.choices.answers['confidential']) otherQuery.set('confidentiel', 'yes');
-  const notes = [
-    ...privateAmountNotes(view),
-    ...(view.target === factsTarget ? [] : acquisitionNotes(view)),
-    ...longListNotes(view),
-  ];
+  const notes = [...privateAmountNotes(view), ...(view.target === factsTarget ? [] : acquisitionNotes(view))];
   return choicesPage(visit, {
     kicker: `${i.number(one.number)}, ${one.source.title}`,
     crumbs: importCrumbs(visit, { path: `${importsPath}/${one.id}`, label: i.number(one.number) }),

@@ -27,7 +27,6 @@ import { readLayer } from '../model/taxonomy.rules.ts';
 import { isGroupHeading } from '../table/groups/rules.ts';
 import { columnType, holdsNumbers, unitOf } from './column-types.rules.ts';
 import { raisedField, raisedToDateField } from './column-values.rules.ts';
-import { isDuesColumn, mixedListTarget } from './dues/columns.rules.ts';
 import { isHeaderAgain } from './plan-import.rules.ts';
 import { holdsLargeAmounts } from './proposals/amount-columns.rules.ts';
 import { mayBeYearly } from './proposals/figure-columns.rules.ts';
@@ -38,9 +37,6 @@ import { withSummaryLanguage } from './proposals/summary-columns.rules.ts';
 
 /** An address is checked, but stored nowhere: this field also keeps it in a private column. */
 export const keptAddress = 'address:kept';
-
-/** The dues of a longer list stay private columns. */
-const duesRowsMax = mixedListTarget.rowsMax ?? 0;
 
 const cleanedMax = { count: 5_000, length: 200 };
 
@@ -108,7 +104,6 @@ async function isRead(
       withFewerRepeats(cells),
       (cell) => vocabulary?.knows(cell) || vocabulary?.propose?.(cell),
     );
-  if (isDuesColumn(column)) return names.slice(0, duesRowsMax + 1).length <= duesRowsMax;
   if (field === 'layer') return most((cell) => readLayer(cell) !== null);
   if (field === 'source_url') return most((cell) => readWebsite(cell) !== null);
   if (field === 'active_from' || field === 'active_until') return most((cell) => /\d/.test(cell));

@@ -14,7 +14,7 @@ import type { Ask } from '#kit/imports/questions.ts';
 import { cancellationHeading, cellWords, headingWords, isBlank, tickOf } from '#kit/imports/status-words.ts';
 import { type ColumnChoice, headingField, type ImportTarget } from '#kit/imports/target.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
-import { memberFieldExportNames } from './export-names.rules.ts';
+import { balanceExportNames, memberFieldExportNames } from './export-names.rules.ts';
 import { memberFields } from './fields.rules.ts';
 import { questions } from './import-words.rules.ts';
 import {
@@ -211,10 +211,14 @@ function askPayments(columns: readonly ColumnChoice[], ask: Ask): readonly Colum
     .with(columns.indexOf(sum), { ...sum, field: 'amountPaid' });
 }
 
+/** In the list's own export, they repeat what its other columns say. */
+const derivedHeadings = [balanceExportNames.surplusCents, balanceExportNames.lines].flatMap(
+  ({ fr, en }): string[] => [fr, en],
+);
+
 export const membersTarget: ImportTarget = {
   name: 'memberships',
   label: { fr: 'Des adhésions', en: 'Memberships' },
-  rowsMax: 5000,
   required: [['name', 'organisation', 'payerName', 'siren', 'email']],
   fillers: [...personFillers, 'adhésion', 'membership'],
   fields: [
@@ -307,6 +311,7 @@ export const membersTarget: ImportTarget = {
   fieldOfHeading: (heading) =>
     /^(?:cotisation |dues )?(?:19|20)\d\d$/.test(headingWords(heading)) ? 'dues' : null,
   ignores: (heading) =>
+    derivedHeadings.includes(heading) ||
     (isDescriptive(heading) && !statusWord.test(headingWords(heading))) ||
     /^(?:adherent|member|member since|membre depuis|carte d adherent|referente?|suivie? par|owner)$/.test(
       headingWords(heading),
@@ -332,9 +337,8 @@ export const membersTarget: ImportTarget = {
       if (field === 'year' || field === 'currency') return field;
       // The list's own export starts with a column that repeats the organisation or the person.
       if (
-        index === 0 &&
         Object.values<string>(memberFieldExportNames.name).includes(headings[3] ?? '') &&
-        /^(?:Adhérent|Member)$/.test(heading)
+        (index === 0 ? /^(?:Adhérent|Member)$/.test(heading) : derivedHeadings.includes(heading))
       )
         return null;
       // Where another column says who paid, dues of 0 or 1 € are no ticks.

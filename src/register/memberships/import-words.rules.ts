@@ -68,6 +68,10 @@ export const remarks = {
     en: `The same membership as row ${line}, which is used.`,
   }),
   unlisted: { fr: 'absente de l’annuaire', en: 'not in the directory' },
+  tooManyRows: (max: number) => ({
+    fr: `Plus de ${max} lignes concernent cette adhésion. Vérifiez la colonne des noms.`,
+    en: `More than ${max} rows are about this membership. Check the column of names.`,
+  }),
   severalMembers: {
     fr: 'Plusieurs adhérents portent presque ce nom. Écrivez-le comme dans la liste des adhérents.',
     en: 'Several members have almost this name. Write it as it is in the list of members.',

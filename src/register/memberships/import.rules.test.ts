@@ -22,6 +22,7 @@ const nothing: Recorded = {
   all: [],
   imported: new Map(),
   deleted: [],
+  today: '2027-06-30',
   findActor: () => ({ actor: null, candidates: [] }),
   year: { suggested: 2026, choices: yearChoices(2026, 2026) },
 };

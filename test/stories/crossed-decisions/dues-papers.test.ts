@@ -198,7 +198,10 @@ async function check(life: Life): Promise<void> {
     const page = await team.get(`${members}/${id}`);
     const table = page.root.querySelectorAll('table').find((one) => one.text.includes('REF'));
     const cells = table?.querySelectorAll('th, td').filter((one) => !one.querySelector('a')) ?? [];
-    assert.ok(gives(plain(cells.map((one) => one.text).join(' ; ')), payments), `the page of ${id}: ${table?.text}`);
+    assert.ok(
+      gives(plain(cells.map((one) => one.text).join(' ; ')), payments),
+      `the page of ${id}: ${table?.text}`,
+    );
     const lines = payments
       .map((one) => `${one.day} | ${(one.cents / 100).toFixed(2)} | ${one.method}`)
       .join(' ; ');

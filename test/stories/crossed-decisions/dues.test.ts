@@ -17,7 +17,8 @@ const movesPerLife = 8;
 
 const writesMembership =
   /(update|insert into|delete from) register\.(membership|dues_payment)\b|\b(store|revert)(Memberships|Payments)\(/;
-const savesMembership = /\b(saveMembership|changeMemberships|savePayment|undoPaymentChange|issueReceiptAsTeam)\(/;
+const savesMembership =
+  /\b(saveMembership|changeMemberships|savePayment|undoPaymentChange|issueReceiptAsTeam)\(/;
 
 /** The source files that write a membership, and the values of `act` whose forms call one of its actions. */
 function otherWriters(): string[] {

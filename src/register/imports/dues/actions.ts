@@ -66,7 +66,7 @@ export async function duesOfDraft(
     draft.seen.sheets.find(({ name }) => name === choices.sheet),
     'the chosen sheet is in the file',
   );
-  const all = await rowsOfFile(ctx, draft, { ...mixedListTarget, rowsMax: undefined }, choices);
+  const all = await rowsOfFile(ctx, draft, mixedListTarget, choices);
   const file = { sheet, choices, rows: await all.where(rowFilter(choices.columns)) };
   const stored = new Questions(undefined, choices.answers);
   const ask: Ask = (question, example) => stored.ask(question) ?? later.ask(question, example);

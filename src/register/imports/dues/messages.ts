@@ -27,12 +27,6 @@ export const duesWords = {
     fr: 'Ses adhésions et ses paiements sont retirés aussi. Ceux que vous avez enregistrés depuis restent.',
     en: 'Its memberships and payments are removed too. Those that you have recorded since stay.',
   },
-  tooLong: {
-    fr: (max: string) =>
-      `Les adhésions s’importent par fichiers de ${max} lignes au plus. Divisez celui-ci, ou importez-le sans ses adhésions, en gardant leurs colonnes privées.`,
-    en: (max: string) =>
-      `Memberships are imported from files of ${max} rows at most. Split this one, or import it without its memberships, keeping their columns private.`,
-  },
 } as const;
 
 export const duesRefusals = {

@@ -1,9 +1,6 @@
 // What an import of organisations asks about their memberships.
-import type { Said } from '#kit/base/i18n.ts';
-import { formatNumber } from '#kit/base/numbers.ts';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
-import { proposeColumns } from '#kit/imports/propose.ts';
 import { Questions } from '#kit/imports/questions.ts';
 import { answeredChoices, type Review } from '#kit/imports/review.ts';
 import { isAcceptable } from '../../model/import-row.rules.ts';
@@ -12,20 +9,8 @@ import { finalColumns } from '../new-columns.rules.ts';
 import { planWithChoices } from '../preview.actions.ts';
 import type { ImportNow } from '../queries.ts';
 import { type DuesConfirmation, mayRecordDues, planDues } from './actions.ts';
-import { isDuesColumn, mixedListTarget } from './columns.rules.ts';
-import { duesRefusals, duesWords } from './messages.ts';
-
-const { rowsMax = Infinity } = mixedListTarget;
-const tooLong: Said = {
-  fr: duesWords.tooLong.fr(formatNumber(rowsMax, 'fr')),
-  en: duesWords.tooLong.en(formatNumber(rowsMax, 'en')),
-};
-
-/** Says why the dues of a long list are suggested as private columns. */
-export function longListNotes({ target, sheet, choices, rows }: Review): Said[] {
-  if (rows.length <= rowsMax || choices.columns.some(isDuesColumn)) return [];
-  return proposeColumns(target, sheet, choices.headerLine).some(isDuesColumn) ? [tooLong] : [];
-}
+import { isDuesColumn } from './columns.rules.ts';
+import { duesRefusals } from './messages.ts';
 
 /** The questions depend on each row's organisation, so the whole list is planned. */
 export async function askAboutDues(
@@ -36,10 +21,8 @@ export async function askAboutDues(
   const { target, choices, rows, questions } = review;
   const first = choices.columns.find(isDuesColumn);
   if (!first) return review;
-  const sentence = mayRecordDues(ctx, viewer)
-    ? rows.length > rowsMax && tooLong
-    : duesRefusals.DUES_NOT_ALLOWED;
-  if (sentence) return { ...review, faults: [...review.faults, { field: `c${first.index}`, sentence }] };
+  const fault = { field: `c${first.index}`, sentence: duesRefusals.DUES_NOT_ALLOWED };
+  if (!mayRecordDues(ctx, viewer)) return { ...review, faults: [...review.faults, fault] };
   if (!review.isReadable || actorsColumnFaults(choices).length > 0) return review;
   const answered = await finalColumns(answeredChoices(review), rows);
   const { plan } = await planWithChoices(ctx, draft, { target, choices: answered, rows }, () => undefined);

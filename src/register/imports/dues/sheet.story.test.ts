@@ -16,7 +16,6 @@ import { summaryWords } from '../changes/summary.messages.ts';
 import { followerWords } from '../proposals/followers.rules.ts';
 import { importRefusals } from '../steps.messages.ts';
 import { duesWords } from './messages.ts';
-import { longListNotes } from './questions.page.ts';
 
 const sheet = `Entreprise;Contact;Email;Référent;Statut adhésion;Cotisation 2026
 Arvelle;Ada Fictive;ada@arvelle.example;Claire;Adhérent;Payée
@@ -191,10 +190,10 @@ testAmongStories('a list that gives no dues keeps its private columns', async ()
     assert.deepEqual(new Set((await proposedList(file)).fields), new Set(['name', 'private']));
 });
 
-testAmongStories('a list that is too long for its dues says so', async () => {
+testAmongStories('the dues of a long list are proposed as memberships', async () => {
   const rows = Array.from({ length: 5_001 }, (_, rank) => `Société ${rank};150`);
   const { fields, review } = await proposedList(['Nom;Cotisation 2026', ...rows].join('\n'));
-  assert.deepEqual([fields, longListNotes(review).length], [['name', 'private'], 1]);
+  assert.deepEqual([fields, review.faults], [['name', 'dues:dues'], []]);
 });
 
 testAmongStories('whoever may import organisations may record dues', () => {

@@ -22,6 +22,7 @@ export const newPrefix = 'new-';
 
 export interface Recorded extends ImportHistory {
   readonly all: readonly Membership[];
+  readonly today: string;
   readonly findActor: FindActor;
   readonly isErased?: IsErased;
   /** For the rows that give none. Without choices, it is not asked. */

@@ -7,10 +7,12 @@ import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
 import type { ImportFile } from '#kit/imports/spec.ts';
 import { memberReader } from '../import-members.rules.ts';
 import { paymentReader } from '../import-payment.rules.ts';
-import { termsReader } from '../import-terms.rules.ts';
+import { type RowTerms, termsReader } from '../import-terms.rules.ts';
 import { questions, remarks } from '../import-words.rules.ts';
 import { type RowYear, statesMembership, yearReader } from '../import-years.rules.ts';
-import { paymentNews } from '../payment.rules.ts';
+import { memberRefusals } from '../messages.ts';
+import { type Payment, paymentNews } from '../payment.rules.ts';
+import { dayFault, isAbsurd } from '../payments/limits.rules.ts';
 import { MemberIndex, type Membership, withoutDuplicates } from '../rules.ts';
 import { describe } from './changes.rules.ts';
 import {
@@ -50,6 +52,22 @@ function exactFinder(all: readonly Membership[]): (row: ImportRow, year: RowYear
       : same.splice(at, 1)[0];
   };
 }
+
+/** The terms, or why their amount or their payment's day is refused. */
+function withinLimits(
+  terms: RowTerms | Said,
+  { paidOn }: Payment,
+  year: number,
+  today: string,
+): RowTerms | Said {
+  if (!('order' in terms) || terms.order !== 'valid') return terms;
+  if ([terms.duesCents, terms.receivedCents].some(isAbsurd)) return memberRefusals.AMOUNT_ABSURD;
+  const fault = (terms.paid !== false || terms.isPartPaid) && dayFault(paidOn, year, today);
+  return fault ? memberRefusals[fault] : terms;
+}
+
+/** The rows of one membership are compared with each other. So many usually mean that the column of names is the wrong one. */
+const entriesMax = 400;
 
 /** Gathers the rows by membership, and accounts for those that are about none. */
 export function groupsOf(
@@ -111,12 +129,21 @@ export function groupsOf(
         continue;
       }
       const { year } = rowYear;
-      const terms = year === null ? remarks.year : termsOf(row, rowYear, name);
+      const terms =
+        year === null
+          ? remarks.year
+          : withinLimits(termsOf(row, rowYear, name), payment, year, recorded.today);
       const member = year !== null && 'order' in terms ? memberOf(row, year) : null;
       if (!('order' in terms)) skip(terms);
       else if (member && !('actorId' in member)) skip(member);
       else if (member && year !== null) gather({ ...terms, line, member, payment }, year);
     }
   }
-  return [...groups.values()];
+  const { kept = [], crowded = [] } = Object.groupBy(groups.values(), ({ entries }) =>
+    entries.length > entriesMax ? 'crowded' : 'kept',
+  );
+  const detail = remarks.tooManyRows(entriesMax)[lang];
+  for (const { row, entries } of crowded)
+    for (const { line } of entries) preview.push({ line, name: nameOf(row), outcome: 'skipped', detail });
+  return kept;
 }

@@ -1,4 +1,5 @@
 import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
 import { readErasedPeople } from '#people/public.ts';
 import { actorFinder } from '../../actors/finder.queries.ts';
@@ -16,7 +17,10 @@ export async function planMemberships(
 ): Promise<ImportPlan<ImportedMembership>> {
   const [all, history] = [await readMemberships(ctx), await readImportHistory(ctx)];
   const [isErased, findActor] = [await readErasedPeople(ctx), await actorFinder(ctx)];
-  const plan = planImport({ all, ...history, isErased, findActor, ...given }, file);
+  const plan = planImport(
+    { all, today: civilDay(ctx.now()), ...history, isErased, findActor, ...given },
+    file,
+  );
   const totals = duesGains(all, plan.items).map(({ year, cents }) => ({
     label: remarks.gain(year)[file.lang],
     cents,

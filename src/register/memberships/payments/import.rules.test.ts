@@ -34,6 +34,7 @@ async function imported(held, file: string, answers = {}) {
     all: held ? [held] : [],
     imported: new Map(held?.imported ? [['a', held.imported]] : []),
     deleted: [],
+    today: '2027-06-30',
     findActor: () => ({ actor: null, candidates: [] }),
     year: { suggested: 2026, choices: ['2026'] },
   };

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
+import { previewWords } from '#kit/imports/messages.ts';
 import { saveForm } from '../../../../test/harness/actor-steps.ts';
 import { apiAs, faultyFields } from '../../../../test/harness/api-client.ts';
+import { previewList } from '../../../../test/harness/community-steps.ts';
 import { exported } from '../../../../test/harness/list-steps.ts';
 import { mergeProfiles, separateProfile } from '../../../../test/harness/merge-steps.ts';
 import { waitAMinute } from '../../../../test/harness/publishing-steps.ts';
@@ -9,6 +11,7 @@ import { outbox, storedRow, storedRows } from '../../../../test/harness/stored.t
 import { rowsOf, save } from '../../../../test/harness/table-steps.ts';
 import { filled } from '../../../../test/harness/wording.ts';
 import { onPeople, type World } from '../../../../test/harness/world.ts';
+import { remarks } from '../import-words.rules.ts';
 import { memberRefusals, memberWords } from '../messages.ts';
 import { membersPath } from '../rules.ts';
 import { paymentRefusals, paymentWords, receiptWords } from './messages.ts';
@@ -62,6 +65,8 @@ onPeople('a receipt, its mail and the export list each payment', async (world) =
     'Moyen de paiement': 'chèque, virement',
     'Détail des paiements': '2025-12-12 | 50.00 | chèque ; 2026-01-04 | 250.00 | virement',
   });
+  const file = await (await team.raw(`${membersPath}.csv`)).text();
+  (await previewList(team, `${membersPath}/import`, file)).shows(previewWords.nothing);
 });
 
 onPeople('an overpayment is shown as such, and its refund has its own day and receipt', async (world) => {
@@ -144,6 +149,14 @@ onPeople(
       assert.deepEqual((await team.send((await team.get(path)).form(button), answers)).refusals(refusals), {
         paidOn: 'DAY_TO_COME',
       });
+    const file = `Organisation;Cotisation;Date du paiement\nAvelune;300;25/12/2026\nBrisanto;300;25/01/1999\nCormélis;9000000;25/01/2026\n${'Dunavel;1;25/01/2026\n'.repeat(401)}`;
+    (await previewList(team, `${membersPath}/import`, file, { 'year-of-dates': 'chosen' })).shows(
+      memberRefusals.DAY_TO_COME,
+      memberRefusals.DAY_TOO_OLD,
+      memberRefusals.AMOUNT_ABSURD,
+      remarks.tooManyRows(400),
+      previewWords.nothing,
+    );
     const renewal = { year: '2027', dues: '99 000 000' };
     (await saveForm(team, '/territoire/acteurs/selection/adhesion?selection=tout', renewal)).shows(
       memberRefusals.AMOUNT_ABSURD,
