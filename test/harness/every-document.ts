@@ -130,7 +130,7 @@ async function committeePapers(world: World): Promise<Downloads> {
   for (const rank of [2, 3, 4, 5]) await hall.press(`Reporter le point ${rank}`);
   await hall.press('Lever la séance');
   const { base, secretary } = hall;
-  await accepted(secretary, `${base}/secretaires`, { seats: '2', namings: '0' });
+  await accepted(secretary, `${base}/secretaires`, { seats: '2', version: '0' });
   await secretary.send((await secretary.get(`${base}/proces-verbal`)).form(recordWords.settle), {});
   const jurors = 'Ana Roy <ana@jury.invalid>';
   await office.send((await office.get(`/jury/${session}`)).form(juryWords.invite), { jurors });

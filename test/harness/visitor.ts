@@ -5,6 +5,7 @@ import { isFile } from '#kit/jobs/kept-answer.ts';
 import { type Messages, refusalsIn } from './refusals.ts';
 import type { Answers, SeenForm } from './seen-form.ts';
 import { type PageFacts, Searchable } from './seen-part.ts';
+import { withVersion } from './versions.ts';
 import type { Wording } from './wording.ts';
 
 /** Refused forms, which come back with their page or ask for a passkey. */
@@ -139,8 +140,23 @@ export class Visitor {
     return this.get(within.link(link));
   }
 
-  /** Any request at all, redirects not followed. */
+  /** Sends these fields once, and no others. */
+  async postExactly(path: string, fields: Fields): Promise<SeenPage> {
+    const response = await this.#request(path, { method: 'POST', body: new URLSearchParams(fields) });
+    return new SeenPage(response.status, path, await response.text(), response.headers);
+  }
+
+  /** Any request at all, redirects not followed. A form refused for lacking its version is sent again with it. */
   async raw(path: string, init: RequestInit = {}): Promise<Response> {
+    const response = await this.#request(path, init);
+    const { body } = init;
+    if (response.status !== 409 || !(body instanceof URLSearchParams || body instanceof FormData))
+      return response;
+    const again = withVersion(body, await response.clone().text());
+    return again ? this.#request(path, { ...init, body: again }) : response;
+  }
+
+  async #request(path: string, init: RequestInit): Promise<Response> {
     const headers = new Headers(init.headers);
     if (this.#cookies.size > 0) {
       headers.set('cookie', [...this.#cookies].map(([key, value]) => `${key}=${value}`).join('; '));

@@ -37,14 +37,14 @@ export const itemNoteForm: DeclaredForm<DraftedItem> = fieldForm({
   load: loadItem,
   fields: {
     text: noteField(preparationWords.noteText, { lines: 12 }).codes({ REQUIRED: 'NOTE_REQUIRED' }),
-    basedOn: ask.version(),
+    basedOn: ask.version().named('version'),
   },
   form: (visit, drafted) => {
     const w = inLang(preparationWords, visit.lang);
     const last = noteOf(drafted.item);
     return {
       path: itemPath(drafted, '/note'),
-      hidden: { basedOn: String(last?.version ?? 0) },
+      hidden: { version: String(last?.version ?? 0) },
       values: { text: last?.text },
       button: { label: w.saveNote, kind: 'secondary' },
       beside: last && <p class="muted">{versionLine(visit, last)}</p>,

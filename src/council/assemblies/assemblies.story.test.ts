@@ -85,7 +85,7 @@ onPeople(
       const path = `${base.replace('seances', 'deliberations')}-point-1/numero`;
       const once = crypto.randomUUID();
       assert.match(
-        (await accepted(clerk, path, { number: '2026_001', matterCode: '7.4', matterRank: '0', once })).text,
+        (await accepted(clerk, path, { number: '2026_001', matterCode: '7.4', version: '0', once })).text,
         /2026_001/,
       );
     }

@@ -146,7 +146,7 @@ onPeople('a published extract stays, and a corrected one is issued beside it', a
   await publishActs(clerk, `${act}/publicite/publication`, 'A. Fictif', 'président');
   const original = await bytes(citizen, `${act}/extrait.pdf`);
 
-  const numbering = { number: 'DEL_12', matterCode: '7.5', matterRank: '0' };
+  const numbering = { number: 'DEL_12', matterCode: '7.5', version: '0' };
   (await clerk.post(`${act}/numero`, numbering)).withStatus(422);
   await saves('points/2/texte', { number: 'DEL_12', sameMeaning: 'yes' });
   await vote(50, {});
@@ -207,7 +207,7 @@ story('an election’s count is corrected, never its winner; settled minutes get
   await round(play, votes(60, 30, 9));
   await play.press('Proclamer le résultat du point 1');
   await play.press('Lever la séance');
-  await accepted(clerk, `${base}/secretaires`, { seats: '2', namings: '0' });
+  await accepted(clerk, `${base}/secretaires`, { seats: '2', version: '0' });
   await clerk.submit(await clerk.get(`${base}/proces-verbal/points/1`), 'Enregistrer', {
     'Rapport au vu duquel': 'Rapport n° 1',
     'Teneur des discussions': 'Trois candidatures.',

@@ -163,7 +163,7 @@ story('the secretariat of another assembly, and everybody else, finds nothing', 
   const secretariat = await world.enter('mandate/council-secretariat');
   const address = `/conseil/deliberations/${elsewhere}/numero`;
   assert.equal((await secretariat.get(address)).status, 404);
-  const fields = { number: '2026_1', matterCode: '7.5', matterRank: '0', once: 'une-seule-fois' };
+  const fields = { number: '2026_1', matterCode: '7.5', version: '0', once: 'une-seule-fois' };
   assert.equal((await secretariat.post(address, fields)).status, 404);
   assert.equal((await findDeliberation(world.ctx, elsewhere))?.number, null);
   const read = await secretariat.get(`/conseil/deliberations/${elsewhere}`);

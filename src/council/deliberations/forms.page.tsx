@@ -43,7 +43,7 @@ function numberFields({
     source: (standing === 'historical' ? sourceField.ifBlank(null) : sourceField.optional()).askedIf(
       !isFinal,
     ),
-    matterRank: ask.version(),
+    matterRank: ask.version().named('version'),
   });
 }
 
@@ -70,7 +70,7 @@ export const numberForm: ActScreens = fieldScreens({
           {matter !== null && <p>{w.matterNow(matter.code, matter.name[lang])}</p>}
         </>
       ),
-      hidden: { matterRank: String(matterRank) },
+      hidden: { version: String(matterRank) },
       values: { matterCode: matter?.code ?? '' },
       saved: isFinal || number === null ? undefined : { number: number.text },
     };

@@ -44,7 +44,7 @@ onPeople('ten uncontested items take the clerk 14 submissions, attendance includ
   desk = await clerk.submit(desk, deskWords.othersArrive.fr, { [memberName(40)]: '40' });
   assert.match(desk.text, /39 présents sur 40/);
   desk = await clerk.submit(desk, 'Ouvrir la séance');
-  await accepted(clerk, `${base}/secretaires`, { seats: '5', namings: '0' });
+  await accepted(clerk, `${base}/secretaires`, { seats: '5', version: '0' });
   for (let item = 1; item <= 10; item += 1) {
     desk = await clerk.submit(desk, proclaim);
     assert.match(desk.text, new RegExp(`Affaire ${item} – Adopté à l'unanimité`));

@@ -100,7 +100,7 @@ onPeople(
   async (world) => {
     const clerk = await council(world);
     const base = await hold(world, clerk, '2026-12-10', [1, 2, 3]);
-    await accepted(clerk, `${base}/secretaires`, { seats: '2', namings: '0' });
+    await accepted(clerk, `${base}/secretaires`, { seats: '2', version: '0' });
     const minutes = `${base}/proces-verbal`;
     await accepted(clerk, `${minutes}/points/1`, { report: 'Rapport.', summary: 'Débat.', version: '0' });
     const settling = (await clerk.get(minutes)).form('Arrêter le projet');

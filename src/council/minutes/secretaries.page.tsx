@@ -52,7 +52,7 @@ export const secretariesForm: ActScreens = actScreens({
       button: w.nameThem,
       crumbs: sittingCrumbs(visit, record.sitting),
       before: <p>{named.length === 0 ? w.noSecretary : w.secretariesAre(memberList(named, visit.lang))}</p>,
-      hidden: { namings: String(record.namings) },
+      hidden: { version: String(record.namings) },
       questions: [
         { kind: 'picker', name: 'seats', label: w.seats, choices },
         { kind: 'group', name: 'others', label: w.moreSecretaries, folded: true, questions: others },
@@ -68,7 +68,7 @@ export const secretariesForm: ActScreens = actScreens({
         .filter((text) => text !== '')
         .map(seatNumber),
       chair: form.text('chair') === '' ? null : seatNumber(form.text('chair')),
-      namings: Number(form.text('namings') || 'NaN'),
+      namings: Number(form.text('version') || 'NaN'),
       once,
     }),
   refusals: recordRefusals,

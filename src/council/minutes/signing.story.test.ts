@@ -75,7 +75,7 @@ async function hold({ world, clerk, base }: Night): Promise<void> {
 
 /** Secretaries, write-up and version: three submissions. */
 async function settle({ clerk, base }: Night): Promise<void> {
-  await accepted(clerk, `${base}/secretaires`, { seats: '2', namings: '0' });
+  await accepted(clerk, `${base}/secretaires`, { seats: '2', version: '0' });
   const form = (await clerk.get(`${base}/proces-verbal`)).form(recordWords.saveAll);
   const stale = (await clerk.get(`${base}/proces-verbal`)).form(recordWords.saveAll);
   const desk = await clerk.send(form, { 'excused-11': true, 'summary-5': 'Une question sur la piscine.' });

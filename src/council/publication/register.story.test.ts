@@ -62,7 +62,7 @@ onPeople(
     const numbers = () =>
       Promise.all(slugs.map(async (slug) => (await findDeliberation(world.ctx, slug))?.number?.text));
     assert.deepEqual(await numbers(), ['D2026-01', 'D2026-02']);
-    await accepted(clerk, `${act}/numero`, { number: 'D2026-02', matterCode: '7.5', matterRank: '0' });
+    await accepted(clerk, `${act}/numero`, { number: 'D2026-02', matterCode: '7.5', version: '0' });
     assert.deepEqual(await numbers(), ['D2026-02', 'D2026-01'], 'a typed number wins over an automatic one');
 
     const missing = (await clerk.get(`${act}/publicite`)).root.querySelectorAll(
@@ -72,7 +72,7 @@ onPeople(
       missing.map((link) => link.getAttribute('href')),
       [`${base}/secretaires`],
     );
-    await accepted(clerk, `${base}/secretaires`, { seats: '2', namings: '0' });
+    await accepted(clerk, `${base}/secretaires`, { seats: '2', version: '0' });
     assert.doesNotMatch((await world.visitor().get(`${act}/extrait`)).text, /Membre \d|Soutient/);
     assert.match(await wordText(`${act}/extrait.docx`), /Membre 4/);
 
@@ -98,7 +98,7 @@ onPeople(
     const correction = (await clerk.get('/conseil/membres/2/correction')).form(correctionWords.save.fr);
     await accepted(clerk, correction.action, { ...correction.fields, name: 'Nom corrigé' });
     assert.deepEqual(files[0], await bytes(world.visitor(), `${act}/extrait.pdf`));
-    await accepted(clerk, `${base}/secretaires`, { seats: '3', namings: '1' });
+    await accepted(clerk, `${base}/secretaires`, { seats: '3', version: '1' });
     assert.equal(
       (await world.visitor().get(`${act}/extrait`)).text,
       sheet,
@@ -109,7 +109,7 @@ onPeople(
       (await clerk.post(textPath, { articles: 'Autre.' })).text.includes(preparingRefusals.TEXT_PUBLISHED.fr),
     );
     assert.equal(
-      (await clerk.post(`${act}/numero`, { number: 'X', matterCode: '7.5', matterRank: '1' })).status,
+      (await clerk.post(`${act}/numero`, { number: 'X', matterCode: '7.5', version: '1' })).status,
       422,
     );
     assert.deepEqual(await numbers(), ['D2026-02', 'D2026-01']);

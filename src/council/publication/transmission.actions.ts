@@ -107,7 +107,7 @@ export async function recordTransmissions(
   const rows = acts.flatMap((one, index) => {
     if (!ticked.has(one.act.slug)) return [];
     const { publicity } = one;
-    const rank = /^\d{1,4}$/.test(seen[index] ?? '') ? Number(seen[index]) : publicity.transmissions;
+    const rank = /^\d{1,4}$/.test(seen[index] ?? '') ? Number(seen[index]) : 0;
     const given = {
       ...entryOf(one, form),
       slug: one.act.slug,

@@ -180,7 +180,7 @@ onPeople(
     const { clerk, base } = await closedSitting(world);
     const acts = ranks.map((rank) => `/conseil/deliberations/${base.split('/').at(-1)}-point-${rank}`);
     for (const [index, number] of ['del-1a', 'del-2a', 'DEL-2A'].entries())
-      await accepted(clerk, `${acts[index]}/numero`, { number, matterCode: '7.5', matterRank: '0' });
+      await accepted(clerk, `${acts[index]}/numero`, { number, matterCode: '7.5', version: '0' });
     const settings = { department: '22', siret: '999 901 242 00019', classification: '01/09/2026' };
     const page = await clerk.send((await clerk.get(`${base}/extraits`)).form(w.saveAll), settings);
     page.shows(actesRefusalWords.NUMBER_SHARED);

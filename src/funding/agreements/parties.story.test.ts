@@ -117,8 +117,7 @@ onPeople(
       beneficiaryAddress: '3 rue Neuve, Brest',
     });
 
-    // A post of release 0.9 has no version.
-    await manager.post(path, { ...funder, ...beneficiary });
-    assert.equal(await address(), beneficiary.beneficiaryAddress);
+    (await manager.postExactly(path, { ...funder, ...beneficiary })).withStatus(409);
+    assert.equal(await address(), '3 rue Neuve, Brest');
   },
 );

@@ -280,9 +280,10 @@ async function answer<Thing, Done>(
   // Actions append a hash to the key, and the journal stores 200 characters.
   const key = idempotencyKey(visit, posted.text('once'));
   const once = key.length > 100 ? sha256(key) : key;
-  // Programs written before this field existed do not send it.
   const version = posted.text(versionField);
-  const edit = version === '' || declaration.checksVersion ? null : await beginEdit(visit, once);
+  const isEdit =
+    !declaration.checksVersion && (version !== '' || declaration.form(visit, submission.thing).saved);
+  const edit = isEdit ? await beginEdit(visit, once) : null;
   const thing = edit ? await declaration.load(visit) : submission.thing;
   const current = { ...submission, thing };
   const spec = declaration.form(visit, thing);
@@ -356,15 +357,23 @@ function distinctlyLabelled(questions: readonly Question[], lang: Lang): Questio
   );
 }
 
-/** The form with the other person's changes, and what they are. Null when saving it undoes none. */
+/** The form with the other person's changes, and what they are. Null when saving it undoes none. A post without a version saw a blank form. */
 function mergedWithSaved(spec: FormSpec, form: Form, version: string, lang: Lang): FormState | null {
-  if (!spec.saved || version === '') return null;
+  if (!spec.saved) return null;
   const saved = asTexts(spec.saved);
   const fields = distinctlyLabelled(spec.questions ?? [], lang);
   const names = fields.map((one) => one.name);
-  const conflict = conflictOf(names, { version, saved, typed: typedTexts(form, fields) });
+  const typed = typedTexts(form, fields);
+  const conflict = conflictOf(names, { version: version || versionOf(names, {}), saved, typed });
   if (!conflict) return null;
-  return { values: conflict.merged, faults: conflictFaults(conflict, { lang, fields, values: saved }) };
+  const title = {
+    field: null,
+    code: (version ? formWords.changedMeanwhile : formWords.versionMissing)[lang],
+  };
+  return {
+    values: conflict.merged,
+    faults: [title, ...conflictFaults(conflict, { lang, fields, values: saved })],
+  };
 }
 
 async function refuse<Thing, Done>(
@@ -387,6 +396,7 @@ async function refuse<Thing, Done>(
   // Saving tidies what was typed: a merge would show the person's own text as a colleague's.
   const merged =
     declaration.checksVersion &&
+    posted.text(versionField) !== '' &&
     !codes.includes('SAVED_ONLY') &&
     mergedWithSaved(spec, form, posted.text(versionField), visit.lang);
   if (merged) {

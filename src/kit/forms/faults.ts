@@ -70,14 +70,11 @@ export function faultsOf(
 export function conflictFaults({ taken, disputed }: Conflict, { lang, fields, values }: Answered): Fault[] {
   const w = inLang(formWords, lang);
   const changed = fields.filter(({ name }) => taken.includes(name) || disputed.includes(name));
-  return [
-    { field: null, code: w.changedMeanwhile },
-    ...changed.map((field) => {
-      const theirs = shownValue(field, values[field.name] ?? '', lang);
-      if (taken.includes(field.name)) return labelled(field, w.theirsTaken);
-      return labelled(field, theirs === '' ? w.theirsEmpty : w.theirsIs(theirs));
-    }),
-  ];
+  return changed.map((field) => {
+    const theirs = shownValue(field, values[field.name] ?? '', lang);
+    if (taken.includes(field.name)) return labelled(field, w.theirsTaken);
+    return labelled(field, theirs === '' ? w.theirsEmpty : w.theirsIs(theirs));
+  });
 }
 
 function shownValue(field: Question, value: string, lang: Lang): string {

@@ -40,6 +40,28 @@ story('the second of two edits is told, and saving again keeps both people’s c
   assert.deepEqual([headingFr, leadFr, notesFr], ['Titre d’Anna', 'Texte de Bruno', 'Note de Bruno']);
 });
 
+story('a post without its version replaces no stored value', async (world) => {
+  const anna = await world.enter(lead);
+  await anna.post(path, { ...fieldsOf(await anna.get(path)), leadFr: 'Texte d’Anna', notesFr: '' });
+  const { _version, once, ...shown } = fieldsOf(await anna.get(path));
+  for (const leadFr of ['Autre texte', '']) {
+    const told = await anna.postExactly(path, { ...shown, leadFr });
+    told.withStatus(409).shows(formWords.versionMissing);
+    assert.equal(fieldsOf(await anna.get(path))['leadFr'], 'Texte d’Anna');
+  }
+  (await anna.postExactly(path, { ...shown, notesFr: 'Note' })).withStatus(303);
+  await anna.post(path, { ...shown, leadFr: 'Autre texte' });
+  assert.equal(fieldsOf(await anna.get(path))['leadFr'], 'Autre texte');
+
+  const post = '/actualites/le-totem-ouvre/modifier';
+  const title = async (): Promise<string | undefined> =>
+    (await anna.get(post)).root.querySelector('[name=titleFr]')?.getAttribute('value');
+  const before = await title();
+  const { version, _version: _, ...edited } = fieldsOf(await anna.get(post));
+  (await anna.postExactly(post, { ...edited, titleFr: 'Autre titre' })).withStatus(409, 422);
+  assert.equal(await title(), before);
+});
+
 story('a save is confirmed once, at the usual address', async (world) => {
   const anna = await world.enter(lead);
   const saved = await anna.post(path, { ...fieldsOf(await anna.get(path)), notesFr: 'Note d’Anna' });

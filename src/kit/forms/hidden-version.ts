@@ -3,8 +3,8 @@
 import type { Form } from '../http/form.ts';
 import type { FormSpec } from './form-spec.ts';
 
-/** A new form uses one of the first two. The others are released names. */
-const versionNames = ['version', 'seen', 'basedOn', 'read', 'matterRank', 'namings', 'callVersion'];
+/** `callVersion` is that of the call that an application answers. */
+const versionNames = ['version', 'seen', 'read', 'callVersion'];
 
 /** A review has a version for each of its lines. */
 export function isVersionName(name: string): boolean {

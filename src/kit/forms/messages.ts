@@ -25,6 +25,10 @@ export const formWords = {
     fr: 'Quelqu’un a modifié ces informations pendant votre saisie. Vérifiez les champs signalés, puis enregistrez de nouveau.',
     en: 'Someone changed this while you were editing. Check the marked fields, then save again.',
   },
+  versionMissing: {
+    fr: 'Cet envoi ne dit pas quelle version il modifie. Rien n’a été enregistré : vérifiez les informations, puis envoyez de nouveau.',
+    en: 'This form did not say which version it changes. Nothing was saved: check the information, then send it again.',
+  },
   waitTitle: { fr: 'Réessayez plus tard', en: 'Try again later' },
   changedSinceOpened: {
     fr: 'Ces informations ont été modifiées pendant votre saisie. Consultez-les dans un autre onglet : si vous envoyez de nouveau ce formulaire, votre saisie peut remplacer ces modifications.',

@@ -108,7 +108,7 @@ story('a profile based on a version that never was is refused', async (world) =>
   const expert = await enterExpert(world, 7);
   const { fields } = (await expert.get('/expertise/profil')).form('Enregistrer le profil');
   for (const read of ['40', '99999999999'])
-    assert.equal((await expert.post('/expertise/profil', { ...fields, read })).status, 422);
+    assert.equal((await expert.post('/expertise/profil', { ...fields, version: read })).status, 422);
 });
 
 story('a conflict declared during the sitting keeps its member out at once', async (world) => {

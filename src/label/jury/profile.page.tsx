@@ -36,7 +36,7 @@ export function profileScreens(
         ...frame(visit, expert),
         headers: { 'cache-control': 'private, no-store' },
         before: <p>{w.version(expert.version)}</p>,
-        hidden: { read: String(expert.version) },
+        hidden: { version: String(expert.version) },
         saved: expert.version === 0 ? {} : typedProfile(expert),
         questions: [
           {
@@ -58,7 +58,7 @@ export function profileScreens(
     act: async ({ ctx, viewer, lang }, expert, { form }) => {
       const profile = readProfile(form.values, lang);
       if (!profile.ok) return profile;
-      const read = Math.max(0, Math.trunc(Number(form.text('read')) || 0));
+      const read = Math.max(0, Math.trunc(Number(form.text('version')) || 0));
       return saveProfile(ctx, viewer, { expertId: expert.id, read, profile: profile.value });
     },
     refusals: { ...juryRefusals, ...profileRefusals },
