@@ -7,6 +7,7 @@ import { ownProgramme } from '../../../test/harness/own-programme.ts';
 import { runTask } from '../../../test/harness/scheduler.ts';
 import { storedRows } from '../../../test/harness/stored.ts';
 import { filled } from '../../../test/harness/wording.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
 import { onEmpty, type World } from '../../../test/harness/world.ts';
 import { applicationWords } from '../applications/messages.ts';
 import { actTitles } from '../core/messages.ts';
@@ -91,10 +92,10 @@ onEmpty(
   async (world) => {
     const { manager } = await openPastFund(world);
     const upload = await manager.get(imports);
-    upload.root.querySelector('[name=yearlyReportOn]').remove();
     const columns = await manager.send(upload.form(uploadWords.next), {
       file: new File([officeFixture('investments').join('\n')], 'aides.csv'),
     });
+    await sqlOn(world, `update funding.past_import set source = source - 'followUp'`);
     await manager.send(
       (await manager.send(columns.form(choiceWords.check))).form(filled(pastWords.apply, 2)),
     );

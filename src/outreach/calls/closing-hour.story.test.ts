@@ -24,8 +24,7 @@ onEmpty('a call that gives a place closes at its hour', async (world) => {
   assert.deepEqual(midnight.refusals(closingRefusals), { closesAt: 'CLOSES_AT_MIDNIGHT' });
   await office.send(await editing(), { closesAt: '14h' });
   assert.equal((await outbox(world, { to: emailOf(2), body: '14:00' })).length, 1);
-  const { closesAt: _, ...released } = (await editing()).fields;
-  await office.post(`${call}/edition`, { ...released, places: '3' });
+  await office.send(await editing(), { places: '3' });
   assert.partialDeepStrictEqual(await storedRow(world, 'outreach.call'), { places: 3, closes_at: '14:00' });
   await storedRow(world, 'outreach.application', { state: 'filed' });
   assert.equal((await send()).status, 200);
