@@ -127,7 +127,7 @@ story('a place’s draft takes files, and the team’s keeps a half-typed compan
   const refused = await team.send(back);
   assert.deepEqual(refused.refusals(applicationRefusals), {
     actor: 'ACTOR_UNKNOWN',
-    contact: 'EMAIL_INVALID',
+    contact: 'ADDRESS_INVALID',
   });
 
   const { visitor, page } = await signUpFor(world, place, 1);

@@ -68,7 +68,7 @@ test('an item: what is blank is null, a subject is read from its address', async
   });
   assert.deepEqual(await faultsOf(itemForm, { ...item, subject: 'n’importe quoi', matterCode: '99.9' }), {
     subject: 'SUBJECT_INVALID',
-    matterCode: 'MATTER_UNKNOWN',
+    matterCode: 'NOT_OFFERED',
   });
 });
 

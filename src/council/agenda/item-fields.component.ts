@@ -28,7 +28,6 @@ const kindsWithPosts = askedKinds.filter(fillsPosts);
 const kindFields: Required<FormFields<Pick<ItemTyped, 'kind' | 'post' | 'posts'>>> = {
   kind: ask
     .choice(w.kind, itemKindWords, { among: itemKinds })
-    .codes({ default: 'NATURE_UNKNOWN' })
     .ifBlank(undefined)
     .askedAs(ask.choice(w.kind, itemKindWords, { among: askedKinds, hint: w.kindHint, prompt: false })),
   post: ask
@@ -54,7 +53,6 @@ function natureFields(
   return {
     nature: ask
       .choice(w.nature, names)
-      .codes({ default: 'NATURE_UNKNOWN' })
       .askedAs(ask.choice(w.nature, names, { among, hint: w.natureHint, prompt: w.natureNone }))
       .optional()
       .askedIf(profile !== 'association'),
@@ -84,9 +82,7 @@ export function itemFields(
       .asText()
       .parse(subjectIn, 'SUBJECT_INVALID', String)
       .optional(),
-    matterCode: matterField(w.matter, { prompt: w.matterNone })
-      .codes({ default: 'MATTER_UNKNOWN' })
-      .optional(),
+    matterCode: matterField(w.matter, { prompt: w.matterNone }).optional(),
     ...natureFields(profile),
     note: noteField(w.note, { hint, lines: 6 }).optional().askedIf(isNew),
   });

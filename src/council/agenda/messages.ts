@@ -185,11 +185,6 @@ export const preparationWords = {
     fr: 'Choisissez un dossier dans la liste.',
     en: 'Choose an application from the list.',
   },
-  MATTER_UNKNOWN: {
-    fr: 'Choisissez une matière dans la liste.',
-    en: 'Choose a category from the list.',
-  },
-  NATURE_UNKNOWN: { fr: 'Choisissez dans la liste.', en: 'Choose from the list.' },
   ...postsRefusalWords,
   DELIBERATION_ONLY: {
     fr: 'Ce délai ne concerne qu’une délibération. Choisissez « Aucun », ou la nature « Délibération ».',

@@ -3,11 +3,11 @@ import { choiceWords, storedImportWords, uploadWords } from '#kit/imports/messag
 import { figureWords } from '#results/core/figures.messages.ts';
 import { fundPeople, openFund, report, review, saves } from '../../../test/harness/accelerator-steps.ts';
 import { importAnswering, officeFixture, programmeIn, valuesOf } from '../../../test/harness/office-past.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
 import { ownProgramme } from '../../../test/harness/own-programme.ts';
 import { runTask } from '../../../test/harness/scheduler.ts';
 import { storedRows } from '../../../test/harness/stored.ts';
 import { filled } from '../../../test/harness/wording.ts';
-import { sqlOn } from '../../../test/harness/other-file.ts';
 import { onEmpty, type World } from '../../../test/harness/world.ts';
 import { applicationWords } from '../applications/messages.ts';
 import { actTitles } from '../core/messages.ts';

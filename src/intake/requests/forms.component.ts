@@ -26,7 +26,6 @@ export function messageField(label: Said, lines: number): FormField<string> {
 export function dueField(label: Said = w.until): FormField<string | null> {
   return ask
     .day(label)
-    .codes({ DAY_INVALID: 'DUE_INVALID' })
     .check((due, { today }) => due < today && 'DUE_PAST')
     .optional();
 }

@@ -59,9 +59,5 @@ export const threadRefusals = {
   RESOLUTION_REQUIRED: { fr: 'Choisissez le motif de clôture.', en: 'Choose the reason for closing.' },
   REQUEST_RESOLVED: { fr: 'Cette demande est déjà clôturée.', en: 'This request is already closed.' },
   TOO_LONG: { fr: 'Ce texte est trop long.', en: 'This text is too long.' },
-  DUE_INVALID: {
-    fr: 'Saisissez une date, par exemple 31/12/2026.',
-    en: 'Enter a date, for example 31/12/2026.',
-  },
   DUE_PAST: { fr: 'Cette date est déjà passée.', en: 'This date is in the past.' },
 } as const;

@@ -15,7 +15,7 @@ import type { Invitee, NewSignUp, SignUpCall } from './rules.ts';
 const nameMax = 140;
 
 function emailField(autocomplete: string): FormField<string> {
-  return ask.email(w.email, { autocomplete }).codes({ ADDRESS_INVALID: 'EMAIL_INVALID' });
+  return ask.email(w.email, { autocomplete });
 }
 
 export function organisationField(

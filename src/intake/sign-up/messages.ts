@@ -90,10 +90,6 @@ export const signUpRefusals = {
   ...siretRefusals,
   ...registrationRefusals,
   CALL_NOT_OPEN: { fr: 'Cet appel n’est pas ouvert aujourd’hui.', en: 'This call is not open today.' },
-  EMAIL_INVALID: {
-    fr: 'Saisissez une adresse de la forme nom@exemple.fr.',
-    en: 'Enter an address such as name@example.org.',
-  },
   DEMO_ADDRESS: {
     fr: 'En démonstration, utilisez une adresse en .invalid.',
     en: 'In a demo, use an address that ends in .invalid.',

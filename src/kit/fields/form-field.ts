@@ -296,7 +296,7 @@ export class FormField<Value> {
     });
   }
 
-  /** Replaces the usual codes of its faults, where others were released: `{ REQUIRED: 'REASON_REQUIRED' }`. `default` replaces the rest. */
+  /** Replaces the usual codes of its faults, to choose a better message: `{ REQUIRED: 'REASON_REQUIRED' }`. `default` replaces the rest. */
   codes(codes: Readonly<Record<string, string>>): FormField<Value> {
     const { parts } = this;
     const read = (name: string, reading: Reading): Value | Promise<Value> =>

@@ -121,7 +121,7 @@ export function amendmentFields(
           .codes({ default: 'SOURCE_UNKNOWN' })
           .or(undefined)
           .named('source'),
-        mark: markField({ prompt: false }).codes({ default: 'CHOICE_UNKNOWN' }).ifBlank(undefined),
+        mark: markField({ prompt: false }).ifBlank(undefined),
       })
       // An amount or a fulfilment without a date could not be put in order; a note may have none.
       .check(({ kind, at }) => at === null && kind !== 'note' && { field: 'at', code: 'AT_REQUIRED' })

@@ -139,7 +139,6 @@ export const commitmentRefusals: Readonly<Record<string, Said>> = {
     fr: 'Choisissez « la date change », ou effacez la nouvelle date.',
     en: 'Choose “the date changes”, or clear the new date.',
   },
-  CHOICE_UNKNOWN: { fr: 'Choisissez dans la liste.', en: 'Choose from the list.' },
   SOURCE_UNKNOWN: {
     fr: 'Choisissez une des sources du territoire.',
     en: 'Choose one of the territory’s sources.',

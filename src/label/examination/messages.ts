@@ -104,10 +104,6 @@ export const requestRefusals: Readonly<Record<string, Said>> = {
   ...completenessRefusals,
   ...instructionRefusals,
   MESSAGE_REQUIRED: { fr: 'Saisissez un message pour l’équipe.', en: 'Enter a message for the team.' },
-  CLOCK_REQUIRED: {
-    fr: 'Indiquez si le délai continue de courir ou s’il recommence à la réponse de l’équipe.',
-    en: 'Choose whether the time limit keeps running or restarts.',
-  },
   HOW_REQUIRED: { fr: 'Choisissez le type de réponse.', en: 'Choose the type of reply.' },
   ANSWER_REQUIRED: { fr: 'Saisissez votre explication.', en: 'Enter your explanation.' },
   NO_CORRECTION_ASKED: {

@@ -32,7 +32,6 @@ export const newRequest = fieldForm({
       due: dueField(),
       clock: ask
         .choice(w.clock, { continue: w.continue, reset: w.reset }, { prompt: false })
-        .codes({ default: 'CLOCK_REQUIRED' })
         .ifBlank('continue')
         .askedIf(file.state === 'filed'),
     };

@@ -65,7 +65,6 @@ const promiseField: FormField<LetterPromise | null> = ask
         width: 'medium',
         prompt: false,
       })
-      .codes({ default: 'PROMISE_UNKNOWN' })
       .ifBlank('none')
       .named('promise'),
     wording: ask.text(w.promiseWording, { max: 1000 }).ifBlank('').named('promise_wording'),
@@ -101,7 +100,7 @@ export const signerFields = {
 
 export const bodyField: FormField<string> = ask
   .long(w.body, { hint: w.bodyHint, lines: 8, max: letterBodyMax })
-  .codes({ REQUIRED: 'BODY_REQUIRED', TOO_LONG: 'BODY_TOO_LONG' });
+  .codes({ REQUIRED: 'BODY_REQUIRED' });
 
 export const listingField: FormField<boolean> = ask.tick(listingWords.agree).named('listed');
 

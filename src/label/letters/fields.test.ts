@@ -66,8 +66,8 @@ test('every fault at once, each at its field', async () => {
     due: 'DUE_INVALID',
   });
   assert.deepEqual(await faults({ promise_wording: 'Un bureau' }), { promise: 'PROMISE_KIND_REQUIRED' });
-  assert.deepEqual(await faults({ promise: 'gold' }), { promise: 'PROMISE_UNKNOWN' });
-  assert.deepEqual(await faults({ body: 'x'.repeat(letterBodyMax + 1) }), { body: 'BODY_TOO_LONG' });
+  assert.deepEqual(await faults({ promise: 'gold' }), { promise: 'NOT_OFFERED' });
+  assert.deepEqual(await faults({ body: 'x'.repeat(letterBodyMax + 1) }), { body: 'TOO_LONG' });
   assert.deepEqual(await faults({ structure: '…!' }), { structure: 'STRUCTURE_REQUIRED' });
   assert.deepEqual(await faults({ name: 'a\nb' }), { name: 'ONE_LINE' });
 });

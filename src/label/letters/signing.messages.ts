@@ -161,10 +161,8 @@ export const signingRefusals: Readonly<Record<string, Said>> = {
   },
   NAME_REQUIRED: { fr: 'Saisissez votre nom.', en: 'Enter your name.' },
   BODY_REQUIRED: { fr: 'Saisissez le texte de la lettre.', en: 'Enter the text of the letter.' },
-  BODY_TOO_LONG: { fr: 'La lettre dépasse 20 000 caractères.', en: 'The letter is over 20,000 characters.' },
   TOO_LONG: { fr: 'Ce texte est trop long.', en: 'This text is too long.' },
   ONE_LINE: { fr: 'Saisissez ce texte sur une seule ligne.', en: 'Enter this on one line.' },
-  PROMISE_UNKNOWN: { fr: 'Choisissez une des réponses proposées.', en: 'Choose one of the options.' },
   PROMISE_KIND_REQUIRED: {
     fr: 'Choisissez la nature de l’engagement : apport financier, apport en nature ou résultat.',
     en: 'Choose the type of commitment: a cash contribution, an in-kind contribution or a target to reach.',

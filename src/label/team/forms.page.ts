@@ -114,7 +114,6 @@ export const readerInvitation = fieldForm({
           prompt: false,
         },
       )
-      .codes({ default: 'DAYS_UNKNOWN' })
       .ifBlank(14),
   }),
   form: (visit) => ({

@@ -139,7 +139,6 @@ export const teamRefusals: Readonly<Record<string, Said>> = {
     fr: 'Saisissez une adresse complète, par exemple nom@exemple.fr.',
     en: 'Enter a full address, for example name@example.com.',
   },
-  DAYS_UNKNOWN: { fr: 'Choisissez une durée de la liste.', en: 'Choose a duration from the list.' },
   DEMO_ADDRESS: {
     fr: 'En démonstration, utilisez une adresse qui se termine par .invalid.',
     en: 'In a demonstration, use an address ending in .invalid.',

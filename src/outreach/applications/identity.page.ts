@@ -69,10 +69,7 @@ function teamIdentity(visit: Visit, entry: Entry): FormField<Identity> {
   return ask
     .group({
       actor,
-      contact: ask
-        .email(w.contact, { hint: w.contactHint })
-        .codes({ ADDRESS_INVALID: 'EMAIL_INVALID' })
-        .optional(),
+      contact: ask.email(w.contact, { hint: w.contactHint }).optional(),
       siret: siret.optional().onlyIf(lacksRegistration),
       note: showing(siretNote(filling, 'siret')),
       abroad: registrationField(),

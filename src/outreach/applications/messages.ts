@@ -145,7 +145,6 @@ export const applicationRefusals = {
     fr: 'Ce SIRET ne commence pas par le SIREN de « {text} ».',
     en: 'This SIRET does not start with the SIREN of “{text}”.',
   },
-  EMAIL_INVALID: { fr: 'Saisissez une adresse électronique valide.', en: 'Enter a valid email address.' },
   ALREADY_FILED: {
     fr: 'Cette candidature vient d’être déposée. Ouvrez-la pour la corriger.',
     en: 'This application has just been submitted. Open it to correct it.',

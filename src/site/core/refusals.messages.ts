@@ -69,10 +69,6 @@ export const siteRefusals = {
     fr: 'Ce logo est trop grand : 5 000 pixels de côté au plus.',
     en: 'This logo is too big: at most 5,000 pixels wide or high.',
   },
-  EMAIL_INVALID: {
-    fr: 'Saisissez une adresse électronique, par exemple nom@exemple.fr.',
-    en: 'Enter an e-mail address, such as name@example.org.',
-  },
   NOTHING_RUN: {
     fr: 'Cochez au moins une case : un territoire, un programme ou un conseil.',
     en: 'Tick at least one box: a territory, a programme or a council.',

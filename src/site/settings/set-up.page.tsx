@@ -37,9 +37,7 @@ import { storeLogo } from './settings.actions.ts';
 
 const personFields = ask.group({
   name: ask.text(settingsWords.personName, { max: 120 }).named('personName'),
-  email: ask
-    .email(settingsWords.email, { hint: settingsWords.emailHint, max: 254 })
-    .codes({ ADDRESS_INVALID: 'EMAIL_INVALID' }),
+  email: ask.email(settingsWords.email, { hint: settingsWords.emailHint, max: 254 }),
 });
 
 const areaField: FormField<Pick<SetUp, 'perimeter' | 'abroad'>> = ask

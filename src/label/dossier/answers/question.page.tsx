@@ -89,10 +89,7 @@ const answerFields = ask
     ...ask.section(
       words.blankTitle,
       {
-        reason: ask
-          .long(words.blankReason, { max: reasonMax })
-          .codes({ TOO_LONG: 'REASON_TOO_LONG' })
-          .ifBlank(''),
+        reason: ask.long(words.blankReason, { max: reasonMax }).ifBlank(''),
       },
       { kind: 'group', hint: words.blankHint },
     ),

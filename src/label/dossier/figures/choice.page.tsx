@@ -125,7 +125,6 @@ const figureRefusals: Readonly<Record<string, Said>> = {
   FIGURE_NOT_OFFERED: dossierWords.FIGURE_NOT_OFFERED,
   FIGURE_REQUIRED: dossierWords.FIGURE_REQUIRED,
   REASON_REQUIRED: dossierWords.REASON_REQUIRED,
-  REASON_TOO_LONG: dossierWords.REASON_TOO_LONG,
   SHARE_OUT_OF_RANGE: privateFigureRefusals.SHARE_OUT_OF_RANGE,
   VERSION_REQUIRED: dossierWords.VERSION_REQUIRED,
 };
@@ -198,11 +197,7 @@ function choiceFields(visit: Visit, shown: Choices): FormField<Chosen> {
         })
         .asText()
         .check((figure) => figure === '' && 'FIGURE_REQUIRED'),
-      reason: ask
-        .long(w.blankReason, { max: reasonMax })
-        .codes({ TOO_LONG: 'REASON_TOO_LONG' })
-        .ifBlank('')
-        .shownWhen('figure', ['none']),
+      reason: ask.long(w.blankReason, { max: reasonMax }).ifBlank('').shownWhen('figure', ['none']),
       version: ask.version().codes({ REQUIRED: 'VERSION_REQUIRED' }),
     })
     .check(
