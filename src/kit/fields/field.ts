@@ -83,9 +83,7 @@ export interface FieldNames {
 export interface ExportName extends Said {
   /** By code. A choice that is absent keeps its label: it is one that users named. */
   readonly values?: Readonly<Record<string, Said>>;
-  /** Another released heading. The file repeats the column under it, after the others. */
-  readonly formerly?: Said;
-  /** It was added after those repeated columns were released, so it follows them. */
+  /** In a file it follows the other columns, which keep their places. */
   readonly isLast?: boolean;
 }
 

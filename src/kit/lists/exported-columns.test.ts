@@ -22,7 +22,7 @@ test('a file has the list’s export names, and what users named as they named i
     { type: 'text', id: 'constructor', head: 'A question', value: () => 'An answer' },
   ];
   const names = {
-    state: { ...said('State'), values: { open: said('Open') }, formerly: said('Status') },
+    state: { ...said('State'), values: { open: said('Open') } },
     'staff_{year}': said('Staff {year}'),
     sales: said('Sales {year}'),
   };
@@ -32,7 +32,6 @@ test('a file has the list’s export names, and what users named as they named i
     ['Staff 2025', 'file'],
     ['Sales 2024', null],
     ['A question', 'An answer'],
-    ['Status', 'Open'],
   ]);
   assert.deepEqual(fileOf(exported, 'own')[0], ['State', 'page own']);
 });

@@ -12,17 +12,14 @@ export function exportedColumns<Row>(
   names: ExportNames | undefined,
   lang: Lang,
 ): DataColumn<Row>[] {
-  const repeated: DataColumn<Row>[] = [];
   const last: DataColumn<Row>[] = [];
   const named = columns.flatMap((column) => {
     const name = nameOf(column, names ?? {});
     const exported = { ...withValues(column, name, lang), head: headOf(column, name, lang) };
-    const former = name?.formerly?.[lang];
-    if (former && former !== exported.head) repeated.push({ ...exported, head: former });
     if (name?.isLast) last.push(exported);
     return name?.isLast ? [] : [exported];
   });
-  return [...named, ...repeated, ...last];
+  return [...named, ...last];
 }
 
 /** The list's name for it comes before its field's. */

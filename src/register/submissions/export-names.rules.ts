@@ -6,7 +6,6 @@ export const submissionExportNames = {
   kind: {
     fr: 'Type d’organisation',
     en: 'Type of organisation',
-    formerly: { fr: 'Type d’acteur', en: 'Type of organisation' },
   },
   summary_en: { fr: 'Résumé en anglais', en: 'Summary in English', isLast: true },
   demandeur: { fr: 'Demandeur', en: 'Requested by' },

@@ -47,12 +47,8 @@ onPeople(
     const [headings = [], ...rows] = await rowsIn(
       new TextEncoder().encode((await lead.get('/territoire/demandes.csv')).body),
     );
-    const kinds = ['Type d’organisation', 'Type d’acteur'].map((one) =>
-      rows.map((row) => row[headings.indexOf(one)]),
-    );
-    assert.ok(kinds[0]?.includes('PME'));
-    assert.deepEqual(kinds[1], kinds[0]);
-    assert.deepEqual(headings.slice(-2), ['Type d’acteur', 'Résumé en anglais']);
+    assert.ok(rows.some((row) => row[headings.indexOf('Type d’organisation')] === 'PME'));
+    assert.equal(headings.at(-1), 'Résumé en anglais');
     await undo(lead, await decideAll(lead, 'origine=ajouts', 'refuse'));
     await decideAll(lead, 'origine=ajouts', 'refuse');
     assert.ok((await readSubmissions(world.ctx)).every((one) => one.state !== 'waiting'));

@@ -46,7 +46,6 @@ export const answerExportNames = {
     values: {
       logo: { fr: 'Logo', en: 'Logo' },
     },
-    formerly: { fr: 'Modifications de la fiche', en: 'Profile changes' },
   },
   corrections: { fr: 'Réponses de l’entreprise avant correction', en: 'Company’s answers before correction' },
 } as const satisfies ExportNames;
