@@ -16,6 +16,7 @@ export function missingField(items: readonly { key: string; name: Said }[] = [])
     .group<Missing>({
       items: ask
         .several(w.missingItems, items, ({ key, name }, lang) => ({ value: key, label: name[lang] }))
+        .codes({ NOT_OFFERED: 'ITEM_UNKNOWN' })
         .map((ticked) => ticked.map((one) => one.key))
         .ifBlank([])
         .named('item')

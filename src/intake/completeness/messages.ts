@@ -31,4 +31,5 @@ export const completenessRefusals = {
     fr: 'Indiquez au moins un élément manquant.',
     en: 'Enter at least one missing item.',
   },
+  ITEM_UNKNOWN: { fr: 'Ce point ne figure pas dans l’appel.', en: 'This item is not in the call.' },
 } as const;

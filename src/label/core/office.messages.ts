@@ -153,10 +153,6 @@ export const instructionRefusals = {
     en: 'Enter the document on which this decision is based.',
   },
   TOO_LONG: { fr: 'Ce texte est trop long.', en: 'This text is too long.' },
-  DUE_INVALID: {
-    fr: 'Saisissez une date, par exemple 31/12/2026.',
-    en: 'Enter a date, for example 31/12/2026.',
-  },
   DUE_PAST: { fr: 'Cette date est déjà passée.', en: 'This date is in the past.' },
   REQUEST_OPEN: {
     fr: 'Une demande est encore ouverte : fermez-la d’abord.',
