@@ -16,6 +16,7 @@ import { FormReader } from '#kit/forms/form-reader.ts';
 import { formOf } from '#kit/http/form.ts';
 import { readCondition } from '#kit/lists/filters.ts';
 import { shownValue } from '#kit/questionnaire/reading/shown.ts';
+import { ambiguityIn } from '#kit/tables/ambiguity.ts';
 import { exportedFigure, figureText, type SaidFigure } from '#label/dossier/figures/figure.component.tsx';
 import { measureIn } from '#label/model/call-content.rules.ts';
 import { readMoney, typedIn } from '#register/company-facts/read-fact.rules.ts';
@@ -51,7 +52,8 @@ async function readsBack(
       new URLSearchParams({ 'a-min': typed }),
       page,
     )?.min;
-  assert.equal(bound(bound(text, lang)?.typed)?.value, value);
+  if (ambiguityIn(type, text, lang)) assert.ok(bound(text, lang)?.ambiguity);
+  else assert.equal(bound(bound(text, lang)?.typed)?.value, value);
 }
 
 test('a printed amount reads back', () =>

@@ -14,7 +14,7 @@ test('an empty amount and an empty date are unknown, never zero', async () => {
     kind: 'in_kind',
     amountCents: null,
     due: null,
-    target: undefined,
+    target: null,
   });
   assert.equal((await commitment({ amount: '0' })).amountCents, 0n);
 });
