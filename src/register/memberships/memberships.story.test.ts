@@ -204,7 +204,7 @@ onPeople(
       lead,
       `${list}/import`,
       'Organisation;SIREN;Année\nCryo;732829320;2026\n',
-      { [form.named(questions.profile('Cryo'))]: 'none' },
+      { [form.named(questions.profile('Cryo'))]: 'none', paid: 'yes' },
     );
     assert.match(other.text, /absente de l’annuaire/);
     const settled = await preview('/acteurs/cryo;2026;oui\nCryo;2025;oui\n');

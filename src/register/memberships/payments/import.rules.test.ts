@@ -165,7 +165,7 @@ test('a date, a reference and an amount are asked about, so that equal instalmen
   const file = (day: number) => `Date;Référence;Montant;Organisation\n${day}/01/2026;COT-13;150,00;Kerlum`;
   assert.equal((await imported(dues(), file(13))).text, 'are-payments');
   assert.equal(
-    (await imported(dues(), file(13), { 'are-payments': 'no', paid: 'yes', differs: 'update' })).text,
+    (await imported(dues(), file(13), { 'are-payments': 'no', paid: 'yes', instalment: 'update' })).text,
     '150 of 150 paid',
   );
   const answers = { 'are-payments': 'yes', instalment: 'add' };
