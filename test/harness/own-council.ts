@@ -15,15 +15,18 @@ export async function accepted(
   return page;
 }
 
-/** Publishes acts under one author. A first post is refused, and its page says which chair the form is about. */
+/** Publishes acts under one author. A first post is refused, and its page gives the chair and the amendments to tick. */
 export async function publishActs(
   clerk: Visitor,
   path: string,
   author: string,
   capacity: string,
 ): Promise<SeenPage> {
-  const chair = (await clerk.post(path, {})).root.querySelector('[name=chair]')?.getAttribute('value') ?? '';
-  return accepted(clerk, path, { chair, author, capacity });
+  const { root } = await clerk.post(path, {});
+  const asked = root
+    .querySelectorAll('[name=chair], [type=checkbox][name^=amended-]')
+    .map((one) => [one.getAttribute('name'), one.getAttribute('value')]);
+  return accepted(clerk, path, { ...Object.fromEntries(asked), author, capacity });
 }
 
 /** Gives this secretariat's organisation a real assembly with these members, the first of whom presides. */

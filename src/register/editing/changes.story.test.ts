@@ -64,8 +64,10 @@ onPeople('closed and archived companies are left out of renewals and mailings by
   await lead.send(await dues(), { subject: 'Cotisation', text: 't' });
   assert.deepEqual(await sentTo(world, 'Cotisation'), ['beta']);
   const { action, fields } = await dues();
-  const { closed: _, ...released } = fields;
-  await lead.post(action, { ...released, subject: 'Tous', text: 't' });
+  const { closed: _, ...unanswered } = fields;
+  await lead.post(action, { ...unanswered, subject: 'Sans réponse', text: 't' });
+  assert.deepEqual(await sentTo(world, 'Sans réponse'), ['beta']);
+  await lead.send(await dues(), { subject: 'Tous', text: 't', closed: 'include' });
   assert.deepEqual(await sentTo(world, 'Tous'), ['alpha', 'beta', 'gamma']);
   const alone = await openMail(lead, await lead.get('/territoire/acteurs?q=alpha'), 'tout');
   await lead.send(alone.form(mailingWords.send), { subject: 'Seule', text: 't', closed: 'include' });

@@ -58,7 +58,8 @@ async function answer(
 ): Done<Decided<AccessReceipt>> {
   const sent = { form, lang: visit.lang, today: civilDay(visit.ctx.now()) };
   // One item is accepted on its own page, which does not ask.
-  const managed = await readValues(managedField(form.text('item') === ''), sent);
+  const single = await readValues({ item: ask.hidden() }, sent);
+  const managed = await readValues(managedField(!single.ok || single.value.item === ''), sent);
   if (!managed.ok) return managed;
   const skipsManaged = isAccepted && proposal.organisationId === null && managed.value === 'skip';
   if (skipsManaged && (await managedAmong(visit, [proposal])).length > 0) return refuse('HAS_MANAGER');

@@ -215,9 +215,11 @@ export class Sheet {
     const { settings } = column;
     if (!column.takesChoices || settings === null || names.length === 0) return;
     void this.#inTurn(async () => {
-      const body = new URLSearchParams({ choices: names.join('\n'), once: randomKey() });
+      const form = parsePage(await (await checked(fetch(settings))).text());
+      const _version = form.querySelector('[name=_version]')?.getAttribute('value') ?? '';
+      const body = new URLSearchParams({ choices: names.join('\n'), once: randomKey(), _version });
       const answer = await fetch(settings, { method: 'POST', body, redirect: 'manual' });
-      if (answer.status !== 422) return this.#listener.choicesAdded();
+      if (![409, 422].includes(answer.status)) return this.#listener.choicesAdded();
       this.#choiceRefusal =
         parsePage(await answer.text()).querySelector('.error-summary li')?.textContent ?? null;
     });
