@@ -8,7 +8,7 @@ import { changesSomething, type ListPlan, type Planned } from './import.rules.ts
 import { renewalWords } from './renewal.messages.ts';
 
 /** The faults of each line, in words. */
-export function faultsByLine(remarks: readonly Remark[], lang: Lang): Map<number, string> {
+function faultsByLine(remarks: readonly Remark[], lang: Lang): Map<number, string> {
   const faults = remarks.filter((one) => 'fault' in one).sort((a, b) => a.line - b.line);
   return new Map(
     [...Map.groupBy(faults, (one) => one.line)].map(([line, own]) => [
