@@ -191,6 +191,12 @@ onEmpty('a piece is filed, sent whole, and withdrawn once; it stays known', asyn
     /^attachment; filename="l_ttre_n_1\.pdf"; filename\*=UTF-8''l%C3%A9ttre/,
   );
   assert.equal(await sent?.text(), 'lettre');
+  const located = Buffer.from('\xff\xd8\xff\xe1\x00\x0bExif\0\0GPS\xff\xd9', 'latin1');
+  const photo = await pieceStream(
+    { files: { ...world.ctx.files, get: async () => new Blob([located]).stream() } },
+    { ...piece, mediaType: 'image/jpeg' },
+  );
+  assert.equal(Buffer.from((await photo?.arrayBuffer()) ?? assert.fail()).toString('hex'), 'ffd8ffd9');
   const withdraw: Work = async (tx) => {
     await withdrawPiece(tx, { pieceId: id, at, by, reason: 'erreur' });
     return ok(null);

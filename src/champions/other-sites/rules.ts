@@ -122,7 +122,7 @@ export function completedWith<Main extends WithBrackets>(main: Main, other: With
   };
 }
 
-const factCount = ({ facts }: Company): number =>
+export const factCount = ({ facts }: Company): number =>
   Object.values(facts)
     .flat()
     .filter((one) => !lacksAmount(one)).length;

@@ -6,7 +6,6 @@ import { PagedTable } from '#kit/ui/paged-table.tsx';
 import type { Decision } from '../evaluator/select.rules.ts';
 import { reasonText, selectionWords, verdictNames } from './messages.ts';
 import type { CurrentRun } from './queries.ts';
-import { withVerdict } from './run.rules.ts';
 import { traceOf } from './trace.rules.ts';
 
 interface Props {
@@ -36,17 +35,12 @@ export function DecisionTable({ visit, run, ...table }: Props): VNode {
 }
 
 export function SameSirenNotice({ run, lang }: { run: CurrentRun; lang: Lang }): VNode | null {
-  const admitted = withVerdict(run, 'in').flatMap((one) => run.actors.get(one.company.id) ?? []);
-  // The programme office said that these are different companies.
-  const distinct = new Set(run.sharedSirens.filter((one) => one.counted.length > 1).map((one) => one.siren));
-  const twice = [...Map.groupBy(admitted, (one) => one.siren)].filter(
-    ([siren, all]) => siren && all.length > 1 && !distinct.has(siren),
-  );
+  const twice = run.sameSirens;
   if (twice.length === 0) return null;
-  const names = twice.slice(0, 10).map(([, all]) => all.map((one) => one.name).join(' / '));
+  const names = twice.slice(0, 10).map((all) => all.join(' / '));
   return (
     <Notice
-      kind="warning"
+      kind="info"
       text={`${selectionWords.sameSiren[lang]}${names.join(', ')}${twice.length > 10 ? '…' : '.'}`}
     />
   );

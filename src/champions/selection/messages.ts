@@ -25,14 +25,18 @@ export const selectionWords = {
     en: 'Some thresholds or numbers of places are not known or vary by source, so the companies affected stay pending. Complete the rules, or use “Try other thresholds”.',
   },
   sameSiren: {
-    fr: 'Des entreprises retenues ont le même SIREN. Fusionnez-les dans l’annuaire, sinon elles compteront deux fois : ',
-    en: 'Some selected companies share a SIREN. Merge them in the directory, or they will count twice: ',
+    fr: 'Ces fiches ont le même SIREN, et seule la première est examinée. Fusionnez-les dans l’annuaire pour réunir leurs chiffres : ',
+    en: 'These profiles share a SIREN, and only the first is examined. Merge them in the directory to bring their figures together: ',
   },
   publish: { fr: 'Publier le palmarès', en: 'Publish the cohort' },
   whatIf: { fr: 'Simuler d’autres seuils', en: 'Try other thresholds' },
   whatIfLead: {
     fr: 'Voyez quelles entreprises seraient ajoutées ou retirées. Laissez un champ vide pour garder la règle actuelle. Rien n’est enregistré.',
     en: 'See which companies would be added or removed. Leave a field blank to keep the current rule. Nothing is saved.',
+  },
+  whatIfPublicOnly: {
+    fr: 'La simulation ignore les chiffres confidentiels : son résultat peut donc différer de la sélection.',
+    en: 'The simulation leaves out confidential figures, so its result may differ from the selection.',
   },
   simulate: { fr: 'Simuler', en: 'Show the changes' },
   accordingTo: {

@@ -37,7 +37,13 @@ import {
   runSelection,
 } from './run.rules.ts';
 import { measureSharer } from './shared-measures.rules.ts';
-import { leftOutHolders, type SharedSiren, type SirenChoice, sharedSirensOf } from './shared-sirens.rules.ts';
+import {
+  leftOutHolders,
+  type SharedSiren,
+  type SirenChoice,
+  sameSirenProfiles,
+  sharedSirensOf,
+} from './shared-sirens.rules.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 
@@ -54,6 +60,8 @@ export interface CurrentRun extends Run {
   readonly actors: ReadonlyMap<string, RunActor>;
   /** Empty for a territory, which selects among its own companies. */
   readonly sharedSirens: readonly SharedSiren[];
+  /** The names of one directory's profiles that have the same SIREN. Only the first of each is examined. */
+  readonly sameSirens: readonly (readonly string[])[];
 }
 
 /** A rule set applied to the register as it stands. Kept until the register, an assessment, a choice or a decision changes. */
@@ -85,16 +93,16 @@ export async function computeRun(
   siteIds: readonly string[] = [],
   reads?: SharedReads,
 ): Promise<CurrentRun> {
-  const { measured, actors, sharedSirens } = await measureCompanies(ctx, { owner, content }, siteIds, reads);
-  const fields = await testableFields(ctx, owner);
   const byHand = await readHandDecisions(ctx, id);
+  const { measured, ...examined } = await measureCompanies(ctx, { owner, content }, byHand, siteIds, reads);
+  const fields = await testableFields(ctx, owner);
   const decided = measured.map((one) => {
     const hand = byHand.get(one.id);
     return hand ? { ...one, hand } : one;
   });
   requireRoom(decided.length, bytesPerDecision);
   const run = runSelection(withFieldLabels(content, fields), decided);
-  const current = { ...run, contenders: contendersOf(run), actors, sharedSirens };
+  const current = { ...run, contenders: contendersOf(run), ...examined };
   keepAlive(run.decisions, current);
   return current;
 }
@@ -103,19 +111,23 @@ export async function computeRun(
 async function measureCompanies(
   ctx: Reader,
   { owner, content }: Pick<RuleSet, 'owner' | 'content'>,
+  byHand: ReadonlyMap<string, HandDecision>,
   siteIds: readonly string[],
   reads: SharedReads = {},
-): Promise<Pick<CurrentRun, 'actors' | 'sharedSirens'> & { readonly measured: readonly Measured[] }> {
+): Promise<
+  Pick<CurrentRun, 'actors' | 'sharedSirens' | 'sameSirens'> & { readonly measured: readonly Measured[] }
+> {
   const others = siteIds.length > 0 ? await companiesOfSites(ctx, siteIds) : [];
   reads.companies ??= await companiesOf(ctx, owner);
   const listed = inOrder(owner, reads.companies, others);
   const sharedSirens = await readSharedSirens(ctx, owner);
   const leftOut = new Set(sharedSirens.flatMap(leftOutHolders).map((one) => one.id));
-  const companies = listed.filter(
-    (one) =>
-      !leftOut.has(one.id) &&
-      isActiveOn({ foundedOn: one.activeFrom, closedOn: one.activeUntil }, content.asOf),
-  );
+  const competes = (one: Company): boolean =>
+    !leftOut.has(one.id) &&
+    isActiveOn({ foundedOn: one.activeFrom, closedOn: one.activeUntil }, content.asOf);
+  const same = reads.companies.flatMap((list) => sameSirenProfiles(list.filter(competes), byHand));
+  for (const { id } of same.flatMap((own) => own.slice(1))) leftOut.add(id);
+  const companies = listed.filter(competes);
   const isAssessed = factsNamed(content).some((fact) => metricOf(fact).assessed);
   const assessed = isAssessed ? await readAssessments(ctx, owner) : null;
   const tested = await measureFields(ctx, owner, content);
@@ -138,7 +150,7 @@ async function measureCompanies(
   requireRoom(companies.length);
   const actors = new Map<string, RunActor>();
   for (const company of companies) actors.set(company.id, runActorOf(company));
-  return { measured, actors, sharedSirens };
+  return { measured, actors, sharedSirens, sameSirens: same.map((own) => own.map((one) => one.name)) };
 }
 
 /** Each holds every company's measures, so it must give way when memory is short. */

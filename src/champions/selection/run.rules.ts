@@ -57,6 +57,20 @@ export function contendersOf({ rules, decisions, measured }: Run): Decision[] {
   );
 }
 
+/** The same run with its confidential values unknown, for a reader who could otherwise find one by trying thresholds. */
+export const withoutConfidential: (run: Run) => Run & { readonly contenders: readonly Decision[] } = memoize(
+  (run: Run) => {
+    const companies = [...run.measured.values()].map((one): Measured => {
+      const hidden = Object.entries(one.measures).filter(([, measure]) => measure?.confidential);
+      if (hidden.length === 0) return one;
+      const unknown = hidden.map(([fact]) => [fact, { value: null, confidential: true }]);
+      return { ...one, measures: { ...one.measures, ...Object.fromEntries(unknown) } };
+    });
+    const masked = runSelection(run.criteria, companies);
+    return { ...masked, contenders: contendersOf(masked) };
+  },
+);
+
 /** Some companies of a run, with the same measures, under other thresholds or places. */
 export function runAgain({ measured }: Run, some: readonly Decision[], criteria: Criteria): Run {
   const companies = some.map((one) => one.company);

@@ -1,5 +1,6 @@
-// Which company counts in a programme's selection when several territories give one SIREN.
-import type { SirenHolder } from '#register/public.ts';
+// Which company counts in a selection when several profiles have one SIREN.
+import type { Company, SirenHolder } from '#register/public.ts';
+import { factCount } from '../other-sites/rules.ts';
 
 /** Both lists hold territories' ids. */
 export interface SirenChoice {
@@ -37,4 +38,24 @@ export function countedHolders({ holders, counted }: SharedSiren): SirenHolder[]
 
 export function leftOutHolders({ holders, counted }: SharedSiren): SirenHolder[] {
   return holders.filter((one) => !counted.includes(one.territoryId));
+}
+
+/**
+ * The profiles of one directory that share a SIREN, by SIREN. The first of each counts: the one on which the owner decided by hand,
+ * or else the one with the most facts.
+ */
+export function sameSirenProfiles(
+  companies: readonly Company[],
+  decided: ReadonlyMap<string, unknown>,
+): Company[][] {
+  const seen = new Set<string | null>();
+  const repeated = new Set<string | null>();
+  for (const { siren } of companies) if (siren !== null) (seen.has(siren) ? repeated : seen).add(siren);
+  const groups = Map.groupBy(
+    companies.filter((one) => repeated.has(one.siren)),
+    (one) => one.siren,
+  );
+  return [...groups.values()].map((own) =>
+    own.sort((a, b) => Number(decided.has(b.id)) - Number(decided.has(a.id)) || factCount(b) - factCount(a)),
+  );
 }

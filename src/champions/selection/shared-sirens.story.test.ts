@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
 import { listEntries } from '#journal/public.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
+import { apiAs } from '../../../test/harness/api-client.ts';
 import { criteriaFields, follow, publishCohort, writeRules } from '../../../test/harness/champions-steps.ts';
-import { importFacts } from '../../../test/harness/fact-steps.ts';
+import { addFact, importFacts } from '../../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
@@ -94,6 +95,36 @@ onPeople('a territory’s own selection keeps its company, and its team cannot c
   assert.deepEqual(examined(own), ['Océane']);
   assert.doesNotMatch(own.text, /Alpha/);
   for (const { path } of [rules, own]) assert.equal((await other.get(`${path}/siren/${siren}`)).status, 403);
+});
+
+onPeople('two profiles of one directory with the same SIREN take one place', async (world) => {
+  const api = await apiAs(world, 'territory-lead');
+  const lead = await world.enter('mandate/territory-lead');
+  for (const name of ['Alpha', 'Zeta Conseil'])
+    await api.done('POST', '/actors', { name, kind: 'startup', siren, distinct: true });
+  await addFact(lead, 'alpha', 'turnover', { date: '2025', value: '20 M€' });
+  for (const date of ['2024', '2025'])
+    await addFact(lead, 'zeta-conseil', 'turnover', { date, value: '9 M€' });
+  const rules = await writeRules(lead, 'Local', criteriaFields('turnover >= 5 M€'));
+  assert.deepEqual(examined(rules), ['Zeta Conseil']);
+  rules.shows('Zeta Conseil / Alpha');
+  await publishCohort(lead, rules);
+  assert.equal(JSON.parse((await lead.get('/champions/cohortes.json')).body).cohorts[0].members.length, 1);
+});
+
+onPeople('the office’s simulation says nothing of a confidential figure', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  for (const [name, confidential] of Object.entries({ Alpha: 'yes', Zeta: 'no' })) {
+    await addCompany(lead, name);
+    await addFact(lead, name.toLowerCase(), 'turnover', { date: '2025', value: '20 M€', confidential });
+  }
+  const named = async (reader: Visitor): Promise<string[][]> => {
+    const { path } = await writeRules(reader, 'Essai', criteriaFields('turnover >= 50 M€'));
+    const tried = (millions: number) => reader.get(`${path}/simulation?seuil-track-2-1=${millions}+M`);
+    return [await tried(19), await tried(21)].map(({ text }) => [...(text.match(/Alpha|Zeta/g) ?? [])]);
+  };
+  assert.deepEqual(await named(lead), [['Alpha', 'Zeta'], []]);
+  assert.deepEqual(await named(await world.enter('mandate/programme-office')), [['Zeta'], []]);
 });
 
 test('the command drops no company for its SIREN, and refuses an id given twice', () => {

@@ -19,7 +19,7 @@ import { testableFields } from '../rule-sets/queries.ts';
 import { DecisionTable } from './decisions.component.tsx';
 import { selectionWords } from './messages.ts';
 import { runFor } from './queries.ts';
-import { runAgain } from './run.rules.ts';
+import { runAgain, withoutConfidential } from './run.rules.ts';
 import { SharedSirenNotice } from './shared-sirens.component.tsx';
 import { whatIfFields } from './what-if.component.ts';
 
@@ -37,12 +37,17 @@ export const showWhatIf: Screen = async (visit) => {
   const { values } = form;
   const answered = { lang, fields: fieldsOf(questions, lang), values };
   const state = { values, faults: asked.ok ? [] : faultsOf(asked.refusals, refusals, answered) };
-  const before = asked.ok && visit.url.search !== '' ? await runFor(visit, ruleSet) : null;
+  const isOffice = ruleSet.owner.kind === 'programme';
+  const current = asked.ok && visit.url.search !== '' ? await runFor(visit, ruleSet) : null;
+  const before = current && isOffice ? { ...current, ...withoutConfidential(current) } : current;
   const run = asked.ok && before && { ...before, ...runAgain(before, before.contenders, asked.value) };
   const changes = before && run && changesBetween(before.contenders, run.decisions);
   return page(visit, {
     title: w.whatIf,
-    heading: { kicker: ruleSet.content.title[lang], lead: w.whatIfLead },
+    heading: {
+      kicker: ruleSet.content.title[lang],
+      lead: isOffice ? `${w.whatIfLead} ${w.whatIfPublicOnly}` : w.whatIfLead,
+    },
     crumbs: ruleSetCrumbs(ruleSet, lang),
     status: asked.ok ? 200 : 422,
     body: (

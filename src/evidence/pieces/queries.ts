@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { isPhoto, servedFile } from '#kit/files/served-file.ts';
 import type { EvidenceTables } from '../core/tables.ts';
 
 /** A file put in the file of a subject. What was withdrawn stays listed, with who withdrew it and why. */
@@ -71,13 +72,13 @@ async function read(ctx: Pick<Ctx, 'db'>, by: 'subject' | 'id', values: readonly
  * must not run in the site's own origin.
  */
 export async function pieceStream(ctx: Pick<Ctx, 'files'>, piece: Piece): Promise<Response | null> {
-  const bytes = await ctx.files.get(piece.sha256);
+  const bytes = await servedFile(ctx.files, piece);
   if (!bytes) return null;
   const plain = piece.filename.replace(/[^\w.-]+/g, '_');
   return new Response(bytes, {
     headers: {
       'content-type': piece.mediaType,
-      'content-length': String(piece.bytes),
+      ...(!isPhoto(piece.mediaType) && { 'content-length': String(piece.bytes) }),
       'content-disposition': `attachment; filename="${plain}"; filename*=UTF-8''${encodeURIComponent(piece.filename)}`,
       'x-content-type-options': 'nosniff',
     },

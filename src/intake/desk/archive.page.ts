@@ -1,5 +1,6 @@
 import { civilDay } from '#kit/dates/instant.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
+import { servedFile } from '#kit/files/served-file.ts';
 import { type ZipEntry, zipStream } from '#kit/files/zip-stream.ts';
 import { download } from '#kit/http/answers.ts';
 import { Stop } from '#kit/http/stop.ts';
@@ -33,10 +34,10 @@ export function downloadAttachments<Row>(kind: DeskKind<Row>): Screen {
       const fileName = uniqueNames('files');
       const pieces = piecesOf(row);
       const files: ArchiveFile[] = [
-        ...pieces.map(({ filename, bytes, sha256 }) => ({
-          filename,
-          bytes,
-          content: () => visit.ctx.files.get(sha256),
+        ...pieces.map((piece) => ({
+          filename: piece.filename,
+          bytes: piece.bytes,
+          content: () => servedFile(visit.ctx.files, piece),
         })),
         ...((await kind.documents?.(visit, row, pieces)) ?? []),
       ];

@@ -3,6 +3,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
+import { servedFile } from '#kit/files/served-file.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { frameWords } from '#kit/http/messages.ts';
 import { found } from '#kit/http/stop.ts';
@@ -101,7 +102,7 @@ export const identityScreens: ActScreens = fieldScreens({
 export const showLogo: Screen = async ({ ctx, params }) => {
   const { identities } = await siteState(ctx);
   const logo = found([...identities.values()].find((one) => one.logo?.sha256 === params['hash'])?.logo);
-  return new Response(found(await ctx.files.get(logo.sha256)), {
+  return new Response(found(await servedFile(ctx.files, logo)), {
     headers: {
       'content-type': logo.mediaType,
       'cache-control': 'public, max-age=31536000, immutable',
