@@ -32,9 +32,6 @@ export const discoveryWords = {
   source: { fr: 'Source', en: 'Source' },
   readOn: { fr: 'Date de consultation', en: 'Date retrieved' },
   state: { fr: 'État', en: 'Status' },
-  decide: { fr: 'Accepter ou écarter', en: 'Accept or dismiss' },
-  accept: { fr: 'Accepter', en: 'Accept' },
-  dismiss: { fr: 'Écarter', en: 'Dismiss' },
   decideLead: {
     fr: 'Si vous acceptez, chaque nouvelle entreprise est ajoutée à l’annuaire. Les chiffres d’affaires et les fermetures sont ajoutés à l’organisation existante. Les décisions de justice sont enregistrées dans une note privée.',
     en: 'New companies are added to the directory. Turnover figures and closures are added to the existing organisation. Court decisions are saved as a private note.',

@@ -12,12 +12,6 @@ export const introductionWords = {
     fr: 'Présentez-vous et indiquez l’objet de votre demande.',
     en: 'Say who you are and what you would like to discuss.',
   },
-  privacy: {
-    fr: (days: number) =>
-      `Votre demande n’est pas publiée. Si l’équipe la transmet, l’organisation reçoit votre nom, votre adresse et votre message. Ces données sont effacées ${days} jours après la réponse de l’équipe.`,
-    en: (days: number) =>
-      `Your request is not published. If the team forwards it, the organisation receives your name, email address and message. These are erased ${days} days after the team replies.`,
-  },
   closed: { fr: 'Cette organisation a cessé son activité.', en: 'This organisation has closed.' },
   refusesAll: {
     fr: 'Cette organisation ne reçoit pas de demandes de mise en relation.',
@@ -42,9 +36,6 @@ export const introductionWords = {
   addContact: { fr: 'Ajouter un contact avec une adresse', en: 'Add a contact with an email address' },
   notListed: { fr: 'N’est plus dans l’annuaire', en: 'No longer in the directory' },
   silent: { fr: 'Ne pas écrire au demandeur', en: 'Do not email the requester' },
-  decide: { fr: 'Transmettre ou refuser', en: 'Forward or decline' },
-  forward: { fr: 'Transmettre', en: 'Forward' },
-  decline: { fr: 'Refuser', en: 'Decline' },
   notSent: {
     fr: 'Aucun courriel n’est parti : ce site n’en envoie pas. Transmettez vous-même chaque message ci-dessous à son destinataire.',
     en: 'No email was sent because this site does not send email. Forward each message below to its recipient yourself.',

@@ -84,7 +84,6 @@ export const submissionWords = {
     fr: 'Le demandeur est prévenu par courriel, même en cas de refus.',
     en: 'The requester is notified by email, whatever you decide.',
   },
-  reason: { fr: 'Message au demandeur', en: 'Message to the requester' },
   skipped: {
     fr: 'Les demandes dont le nom ou le SIREN est déjà connu restent en attente. Corrigez-les, rattachez-les à une organisation ou refusez-les.',
     en: 'Requests with a name or SIREN that already exists are still pending. Correct them, attach them to an organisation or refuse them.',

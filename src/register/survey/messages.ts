@@ -378,10 +378,6 @@ export const surveyRefusals = {
     en: 'There is already a survey for this year.',
   },
   DAY_PAST: { fr: 'Choisissez une date à venir.', en: 'Choose a future date.' },
-  CHOICES_INVALID: {
-    fr: 'Saisissez de 1 à 200 choix, de 100 caractères au plus.',
-    en: 'Enter 1 to 200 choices, of up to 100 characters each.',
-  },
   COLUMN_TWICE: {
     fr: 'Une autre question remplit déjà cette colonne.',
     en: 'Another question already fills this column.',

@@ -67,7 +67,6 @@ export const correctionWords = {
     en: 'The organisation has asked to be removed from the directory. If you accept, it is removed from pages, search and exports. Future imports will not add it again.',
   },
   decision: { fr: 'Votre réponse', en: 'Your answer' },
-  why: { fr: 'Motif, envoyé à l’organisation', en: 'Reason, sent to the organisation' },
   show: proposalWords.show,
   ANSWER_REQUIRED: { fr: 'Choisissez « Accepter » ou « Refuser ».', en: 'Choose "Accept" or "Refuse".' },
   REASON_REQUIRED: {
