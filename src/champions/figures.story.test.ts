@@ -179,7 +179,14 @@ onEmpty('a company and a year count once, whichever way the headcount came in', 
   );
   assert.match((await visitor.get('/acteurs/gamma/faits')).text, /Effectif 7 \(2025\)/);
   const filed = (await csv(world, '/acteurs/chiffres.csv')).map((one) => `${one['actor']} ${one['shown']}`);
-  assert.deepEqual(filed, ['alpha true', 'beta false', 'gamma true']);
+  assert.deepEqual(filed, [
+    'alpha true',
+    'beta false',
+    'beta true',
+    'delta true',
+    'gamma true',
+    'gamma false',
+  ]);
 
   await addFact(lead, 'delta', 'headcount', { date: '2025', value: '101', confidential: 'yes' });
   const actors = await sqlOn(world, 'select id from register.actor order by slug');

@@ -81,8 +81,8 @@ const figureFilters: readonly ApiParameter[] = [
   ...filters,
   filter(
     'faits',
-    'Ajouter les effectifs, chiffres d’affaires et levées saisis comme données d’entreprise',
-    'Add the headcounts, turnovers and rounds entered as company facts',
+    'Ajouter les totaux au fichier JSON',
+    'Add the totals to the JSON file',
     z.enum(['oui']),
     'oui',
   ),

@@ -4,6 +4,7 @@ import { countIn } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
 import type { ActorFilters } from '../model/filters.rules.ts';
+import { isAmongSectors } from '../model/subdomain.rules.ts';
 import { passingRows } from '../search/passing-rows.queries.ts';
 
 /** One crossing of the landscape: how many actors, and the first names in order. */
@@ -37,7 +38,7 @@ async function readCells(ctx: Reader, filters: ActorFilters): Promise<LandscapeC
     const ofLayer = cells.get(layer) ?? new Map<string, CountedCell>();
     cells.set(layer, ofLayer);
     countIn(layers, layer);
-    const sectors = [...row.domains, ...row.subdomains];
+    const sectors = [...row.domains, ...row.subdomains].filter((one) => isAmongSectors(one, filters.domain));
     for (const domain of sectors.length > 0 ? sectors : [unknownValue]) {
       const cell = ofLayer.get(domain) ?? { layer, domain, count: 0, names: [] };
       ofLayer.set(domain, cell);

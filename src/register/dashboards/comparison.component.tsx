@@ -6,6 +6,7 @@ import { type Column, DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import type { Sketch } from '../charts/drawing.component.tsx';
 import { fitted } from '../charts/placement.rules.ts';
+import { lowerBoundWords } from '../figures/lower-bounds.rules.ts';
 import { definitionText } from '../figures/table.component.tsx';
 import { sumSaid, sumShort } from '../figures/totals.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
@@ -286,7 +287,7 @@ type CellProps = { visit: Visit; line: ComparedLine; side: ComparedSide; known: 
 function SideCell({ visit, line, side, known }: CellProps) {
   const { lang } = visit;
   const w = inLang(comparisonWords, lang);
-  const said = lineValue(line, known.value, lang);
+  const said = `${known.isMinimum ? `${lowerBoundWords.atLeast[lang]} ` : ''}${lineValue(line, known.value, lang)}`;
   const view = side.perimeter.kind === 'view';
   const extra = dashboardExtra(view ? '' : side.token, side.year);
   const path = addressWith(

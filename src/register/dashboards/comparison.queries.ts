@@ -1,7 +1,7 @@
 import { activeIn, createdIn } from '../actors/active-years.rules.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
-import { noTotal, sumText, yearQuantity, yearsOf } from '../figures/totals.rules.ts';
+import { noTotal, quoted, sumText, yearQuantity, yearsOf } from '../figures/totals.rules.ts';
 import { type ActorFilters, everyActor } from '../model/filters.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
 import { isLocalOnly, localActors } from '../model/local-filter.rules.ts';
@@ -198,6 +198,8 @@ function ownOf(code: OwnCount, { numbers, year }: ComparedSide): Known {
 }
 
 function totalIn(code: string, { numbers, year }: ComparedSide): Known {
-  const total = numbers.totals.find((one) => one.code === code && one.year === year) ?? noTotal(code, year);
-  return { value: total.sum, known: total.known, of: numbers.total };
+  const total = quoted(
+    numbers.totals.find((one) => one.code === code && one.year === year) ?? noTotal(code, year),
+  );
+  return { value: total.sum, known: total.known, of: numbers.total, isMinimum: Boolean(total.inBrackets) };
 }

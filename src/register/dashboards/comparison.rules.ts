@@ -49,6 +49,8 @@ export interface Known {
   readonly value: string | null;
   readonly known: number;
   readonly of: number;
+  /** It counts brackets at their lower end. */
+  readonly isMinimum?: boolean;
 }
 
 export type Difference =
@@ -68,7 +70,8 @@ export const coverageApart = 0.1;
  * shares at most ten points apart.
  */
 export function differenceOfPlaces(a: Known, b: Known): Difference {
-  if (a.value === null || b.value === null) return { is: 'none', why: 'NOT_KNOWN' };
+  if (a.value === null || b.value === null || a.isMinimum || b.isMinimum)
+    return { is: 'none', why: 'NOT_KNOWN' };
   const [first, second] = [share(a), share(b)];
   if (Math.min(first, second) < coverageMin) return { is: 'none', why: 'COVERAGE_LOW' };
   if (Math.abs(first - second) > coverageApart) return { is: 'none', why: 'COVERAGE_APART' };

@@ -368,9 +368,7 @@ export async function drawDashboard(visit: Visit, filters: ActorFilters, href: H
     },
     credits: [],
     live: null,
-    moreFiles: [
-      { path: addressWith('/acteurs/chiffres.csv', board.filters, [['faits', 'oui']]), label: w.files },
-    ],
+    moreFiles: [{ path: addressWith('/acteurs/chiffres.csv', board.filters, []), label: w.files }],
     ...(chartKey && chartAlone(visit, board, found(charts.find((one) => one.key === chartKey)))),
   };
 }

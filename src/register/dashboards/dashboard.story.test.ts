@@ -200,7 +200,7 @@ story('the figures go out as their schema says, and a profile holds its own', as
   const schema = (await (await world.visitor().raw('/acteurs/chiffres.schema.json')).json()) as TableSchema;
   const text = await (await world.visitor().raw('/acteurs/chiffres.csv')).text();
   const table = await rows(world, '/acteurs/chiffres.csv');
-  assert.equal(table.length, 81);
+  assert.equal(table.length, 163);
   assert.deepEqual(tableFaults(schema, parse(text, { bom: true }) as string[][]), []);
   for (const one of table)
     assert.equal(
@@ -235,9 +235,9 @@ story('files and profiles show the same figure', async (world) => {
     from register.actor_figure as f, (values (1::numeric, null, 'P', 9), (null, 'confidential', 'S', 30), (3, null, 'S', 2),
       (4, null, 'S', 2), (5, null, 'S', -4)) as one (number, reason, mark, days)
     where f.measure = 'number' and f.mandate_id is null`.execute(world.parts.database);
-  const shown = (await Array.fromAsync(figureBatches(ctx, everyActor, false)))
+  const shown = (await Array.fromAsync(figureBatches(ctx, everyActor)))
     .flat()
-    .filter((one) => one.shown);
+    .filter((one) => one.shown && 'code' in one && one.code !== null);
   const told: string[] = [];
   for (const { slug } of actors)
     for (const { years } of await actorFigures(ctx, slug))

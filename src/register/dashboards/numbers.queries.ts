@@ -14,7 +14,7 @@ import { latestKnown } from '../figures/latest.rules.ts';
 import { atLowerBound } from '../figures/lower-bounds.rules.ts';
 import { type FigureTotal, yearQuantity, yearsOf } from '../figures/totals.rules.ts';
 import type { ActorFilters, Facet as FacetOfList } from '../model/filters.rules.ts';
-import { topSectors } from '../model/subdomain.rules.ts';
+import { isAmongSectors, topSectors } from '../model/subdomain.rules.ts';
 import { passingRows } from '../search/passing-rows.queries.ts';
 import type { CountedLine } from './counted-lines.rules.ts';
 import type { TermCounts } from './dashboard.rules.ts';
@@ -46,10 +46,16 @@ export const dashboardNumbers = keptByArguments(readNumbers);
 
 async function readNumbers(ctx: Reader, filters: ActorFilters): Promise<DashboardNumbers> {
   const [rows, totals] = await Promise.all([passingRows(ctx, filters), figureTotals(ctx, filters)]);
-  const terms = (await hasOwnTerms(ctx)) ? await countTerms(ctx, rows) : null;
+  const all = (await hasOwnTerms(ctx)) ? await countTerms(ctx, rows) : null;
+  const terms = all && {
+    ...all,
+    domain: all.domain.filter((one) => isAmongSectors(one.code, filters.domain)),
+  };
   const counts = countsOf(rows);
   const ownNames = new Map(terms?.domain.filter((one) => one.isOwn).map((one) => [one.code, one.name.fr]));
-  const domain = counts.groups.domain.map((one) => ({ ...one, label: ownNames.get(one.value) ?? null }));
+  const domain = counts.groups.domain
+    .filter((one) => isAmongSectors(one.value, filters.domain))
+    .map((one) => ({ ...one, label: ownNames.get(one.value) ?? null }));
   return { ...counts, groups: { ...counts.groups, domain }, terms, totals };
 }
 

@@ -5,9 +5,9 @@ import { communeCounts, listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { territoryWords } from '../figures/territory-definitions.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
-import { localActors } from '../model/local-filter.rules.ts';
+import { localActors, localOnly } from '../model/local-filter.rules.ts';
 import { epciOf } from '../places/epci.rules.ts';
-import { localRows } from '../places/local-rows.queries.ts';
+import { countedPerimeter, localRows } from '../places/local-rows.queries.ts';
 import { countActors } from '../search/filters.queries.ts';
 import { readFilters } from '../search/read-filters.rules.ts';
 import { type Perimeter, perimeterToken, readPerimeter, territoryToken } from './request.rules.ts';
@@ -30,6 +30,13 @@ async function readPlaces(ctx: Reader): Promise<Places> {
     .map(([code, { name, count }]) => ({ code, name, count }))
     .sort((a, b) => b.count - a.count || compareTexts(`${a.name} ${a.code}`, `${b.name} ${b.code}`));
   const held = rows.flatMap((row) => (row.code === null ? [] : [{ ...row, code: row.code }]));
+  const local = await localRows(ctx);
+  const localCodes = communeCounts((await countedPerimeter(ctx)).codes.length > 0 ? local : []);
+  // A part of the territory counts as the territory does, or it could have more jobs than the whole.
+  const counted = (one: Perimeter): Perimeter =>
+    one.filters.commune.every((code) => localCodes.has(code))
+      ? { ...one, filters: localOnly(one.filters) }
+      : one;
   const groups = new Map<string, { name: string; communes: string[]; count: number }>();
   for (const { code, count } of held) {
     const epci = epciOf(code);
@@ -41,6 +48,7 @@ async function readPlaces(ctx: Reader): Promise<Places> {
   }
   const each = [...groups]
     .map(([key, { name, communes, count }]) => place('epci', key, { fr: name, en: name }, communes, count))
+    .map(counted)
     .sort((a, b) => b.count - a.count);
   const all = each.flatMap((one) => one.filters.commune);
   const total = each.reduce((sum, one) => sum + one.count, 0);
@@ -61,13 +69,13 @@ async function readPlaces(ctx: Reader): Promise<Places> {
       token: territoryToken,
       name: territoryWords.territory,
       filters: localActors,
-      count: (await localRows(ctx)).length,
+      count: local.length,
     },
-    epcis: each.length > 1 ? place('epcis', '', together, all, total) : null,
+    epcis: each.length > 1 ? counted(place('epcis', '', together, all, total)) : null,
     each,
     communes: held.map(({ code, name, count }) => {
       const said = name ?? code;
-      return place('commune', code, { fr: said, en: said }, [code], count);
+      return counted(place('commune', code, { fr: said, en: said }, [code], count));
     }),
     unplaced: rows.find((row) => row.code === null)?.count ?? 0,
   };

@@ -2,7 +2,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import { foldDistrict } from '#sirene/public.ts';
 import { isCompanyKind } from '../figure-data/fact.rules.ts';
 import type { ActorFilters } from '../model/filters.rules.ts';
-import { localOnly } from '../model/local-filter.rules.ts';
+import { isLocalOnly, localOnly } from '../model/local-filter.rules.ts';
 import type { Extra } from '../model/pictures.rules.ts';
 import { type TownCentres, townsIn } from '../places/search-areas.rules.ts';
 
@@ -90,7 +90,8 @@ export function within(
     filters.commune.length === 0
       ? commune
       : filters.commune.flatMap((value) => townsIn(value, commune, centres));
-  return kept.length === 0 ? null : { ...filters, commune: kept };
+  if (kept.length === 0) return null;
+  return { ...(isLocalOnly(perimeter.filters) ? localOnly(filters) : filters), commune: kept };
 }
 
 /** The year that an address asks for; null when it asks for none. */

@@ -2,7 +2,6 @@ import { type RawBuilder, sql } from 'kysely';
 import { memoize } from '#kit/base/memoize.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
-import { among, idArray } from '#kit/db/parameters.ts';
 import { inBatches } from '#kit/formats/csv-stream.ts';
 import { withProgress } from '#kit/jobs/export-progress.ts';
 import { readSource, type SourceJson } from '../actors/actor.queries.ts';
@@ -211,22 +210,17 @@ export async function listedActorsWith(
 type JobReader = Reader & Pick<Ctx, 'job'>;
 
 /**
- * Every public figure of these actors, competing ones included, by actor, indicator and period. `withFacts` adds the headcounts,
+ * Every public figure of these actors, competing ones included, by actor, indicator and period, with the headcounts,
  * turnovers and rounds entered as company facts. A few hundred actors at a time.
  */
-export async function* figureBatches(
-  ctx: JobReader,
-  filters: ActorFilters,
-  withFacts: boolean,
-): AsyncGenerator<FileFigure[]> {
-  const tables = withFacts ? ['actor_figure', 'company_fact'] : ['actor_figure'];
-  let actors = await listedActorsWith(publicReader(ctx), hasRowsIn(...tables));
+export async function* figureBatches(ctx: JobReader, filters: ActorFilters): AsyncGenerator<FileFigure[]> {
+  let actors = await listedActorsWith(publicReader(ctx), hasRowsIn('actor_figure', 'company_fact'));
   if (countFilters(filters) > 0) {
     const { total, ranks } = await matchedActors(ctx, filters);
     const wanted = new Set(ranks('name', new Map(), 0, total));
     actors = actors.filter((one) => wanted.has(one.rank));
   }
-  yield* figuresOf(ctx, actors, 'public', withFacts);
+  yield* figuresOf(ctx, actors, 'public');
 }
 
 /** Every figure of these actors, listed or not, confidential ones included. For the territory's team only. */
@@ -234,62 +228,32 @@ export function teamFigureBatches(
   ctx: JobReader,
   actors: readonly NamedHolder[],
 ): AsyncGenerator<FileFigure[]> {
-  return figuresOf(ctx, actors, 'team', false);
-}
-
-/** The code of an indicator, and a year in which the team withdrew or replaced one of its figures. */
-interface ReplacedYear {
-  readonly actor: string;
-  readonly code: string;
-  readonly year: number;
-}
-
-async function replacedYears({ db }: Reader, ids: readonly string[]): Promise<Map<string, ReplacedYear[]>> {
-  const { rows } = await sql<ReplacedYear>`
-    select (select coalesce(survivor_id, id) from register.actor where id = f.actor_id) as actor,
-      (select code from register.indicator where id = f.indicator_id), left(f.period, 4)::int as year
-    from register.actor_figure as f
-    where f.actor_id = any(array(select unnest(${idArray(ids)}) union all select id from register.actor where ${among('survivor_id', ids)}))
-      and (select import_id is null from register.figure_withdrawal where figure_id = f.id) order by f.rank`.execute(
-    db,
-  );
-  return Map.groupBy(rows, ({ actor }) => actor);
+  return figuresOf(ctx, actors, 'team');
 }
 
 async function* figuresOf(
   ctx: JobReader,
   actors: readonly NamedHolder[],
   audience: Audience,
-  withFacts: boolean,
 ): AsyncGenerator<FileFigure[]> {
-  const own = await readIndicators(ctx.db, ctx.territory);
-  const indicators = withFacts ? withBuiltIn(own).map(asTotalled) : own;
+  const indicators = withBuiltIn(await readIndicators(ctx.db, ctx.territory)).map(asTotalled);
   for await (const some of withProgress(ctx, actors.length, inBatches(actors, 500))) {
     const ids = some.map((one) => one.id);
     const read = await readFigures(ctx, audience, ids);
-    const replaced = await replacedYears(ctx, withFacts ? [] : ids);
     yield some.flatMap(({ id, slug, name }) =>
-      fileFigures({ slug, name, years: read.get(id)?.years ?? [] }, indicators, withFacts, replaced.get(id)),
+      fileFigures({ slug, name, years: read.get(id)?.years ?? [] }, indicators),
     );
   }
 }
 
-/** The table and surveys store a correction as a company fact. It keeps the row of the figure that it replaced. */
 function fileFigures(
   { slug, name, years }: Omit<ActorWithFigures, 'activeUntil'>,
   indicators: readonly TypedIndicator[],
-  withFacts: boolean,
-  replaced: readonly ReplacedYear[] = [],
 ): FileFigure[] {
   const place = (one: FileFigure): number => indicators.findIndex(({ code }) => code === one.indicator.code);
   const own = years.flatMap((year) =>
     [...year.shown, ...year.competing].flatMap((one) => {
-      const entered = indicators.find(({ code, type }) =>
-        one.code === null
-          ? type === year.type && replaced.some((was) => was.code === code && was.year === year.year)
-          : code === one.code,
-      );
-      const indicator = withFacts ? indicatorOfYear(year, indicators) : entered;
+      const indicator = indicatorOfYear(year, indicators);
       return indicator ? [{ ...one, actor: { slug, name }, indicator, shown: year.shown.includes(one) }] : [];
     }),
   );

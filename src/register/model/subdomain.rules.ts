@@ -87,3 +87,8 @@ export function fieldText(content: string, lang: Lang): string {
   const said = domains[domain][lang];
   return own === null ? said : `${said}${lang === 'fr' ? '\u00a0: ' : ': '}${own.nameFr}`;
 }
+
+/** Whether a count of this sector, under a filter on these, is the count of its own list. Sectors of a filter are alternatives. */
+export function isAmongSectors(sector: string, asked: readonly string[]): boolean {
+  return asked.length === 0 || asked.includes(sector) || asked.includes(domainOfOwn(sector) ?? '');
+}

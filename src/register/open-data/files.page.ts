@@ -144,17 +144,16 @@ export const showActorsSchema: Screen = async (visit) =>
 export const showRelationsSchema: Screen = (visit) =>
   json(tableSchema('relations', relationFileColumns, visit.lang));
 
-/** Company facts are added only on request: by default the file is the one that dated versions keep, and these hold no facts. */
 function askedFigures({ ctx, url }: Visit): Batches<FileFigure> {
   const { filters } = readFilters(url.searchParams).request;
-  return figureBatches(ctx, filters, url.searchParams.get('faits') === 'oui');
+  return figureBatches(ctx, filters);
 }
 
 /** GET /acteurs/chiffres.csv: every figure of the actors of the list, with the same filters, rivals included. */
 export const showFiguresCsv: Screen = (visit) =>
   tableFile(visit, 'acteurs-chiffres.csv', figureFileColumns, askedFigures(visit));
 
-/** GET /acteurs/chiffres.json: the same, with definitions, sources and attributions. With the facts come the totals. */
+/** GET /acteurs/chiffres.json: the same, with definitions, sources and attributions. `faits=oui` adds the totals. */
 export const showFiguresJson: Screen = async (visit) => {
   const { ctx, url } = visit;
   if (url.searchParams.get('faits') !== 'oui') return figuresJsonFile(askedFigures(visit));

@@ -50,10 +50,6 @@ export const versionWords = {
     fr: 'Le code de contrôle de chaque fichier figure aussi dans le journal. Il permet de vérifier qu’un fichier est bien celui qui a été publié.',
     en: 'Each file’s check code is also in the audit log. Use it to check that a file is the one that was published.',
   },
-  factsHint: {
-    fr: 'Les données saisies dans « Levées de fonds et chiffres », comme les effectifs, ne sont pas dans acteurs-chiffres.csv. Leurs valeurs actuelles sont dans le fichier',
-    en: 'Data entered in “Funding and figures”, such as headcounts, is not in acteurs-chiffres.csv. Its current values are in the file',
-  },
   licence: { fr: 'Licence', en: 'Licence' },
   licenceHint: {
     fr: 'Licence Ouverte 2.0 (Etalab) : réutilisation libre, en citant la source. Reprenez les attributions indiquées dans le lisez-moi et dans datapackage.json.',

@@ -53,7 +53,6 @@ story(
     assert.equal(page.path, '/donnees/registre/1');
     assert.match(page.text, /Version 1, publiée le 23 novembre 2026/);
     assert.match(page.text, /Organisations : 159/);
-    assert.ok(page.root.querySelector('main a[href="/acteurs/faits-entreprises.csv"]'));
     for (const name of files) {
       const kept = await bytes(world, `/donnees/registre/1/${name}`);
       assert.deepEqual(kept, await bytes(world, addressOf(name)), name);

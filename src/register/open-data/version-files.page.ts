@@ -99,7 +99,7 @@ async function readRows(ctx: Visit['ctx'], newFile: () => TemporaryFile): Promis
     columns: await actorColumnsOf(ctx),
     actors: await save('actors', actorBatches(ctx, chosen, 'links')),
     relations: await save('relations', await relationBatches(ctx, chosen)),
-    figures: await save('figures', figureBatches(ctx, request.filters, false)),
+    figures: await save('figures', figureBatches(ctx, request.filters)),
   };
 }
 

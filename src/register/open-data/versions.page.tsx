@@ -205,9 +205,6 @@ export const showVersion: Screen = async (visit) => {
         {version.isWithdrawn && <Notice kind="warning" text={w.withdrawn} />}
         <p>{w.printHint}</p>
         <FileTable visit={visit} version={version} files={files} />
-        <p>
-          {w.factsHint} <a href={visit.href('/acteurs/faits-entreprises.csv')}>faits-entreprises.csv</a>.
-        </p>
         <p>{w.licenceHint}</p>
         <Corrections visit={visit} corrections={corrections} mayEdit={false} />
         {mayWithdraw && (

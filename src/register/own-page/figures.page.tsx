@@ -38,6 +38,8 @@ interface FiguresPage {
   readonly visit: CompanyVisit;
   readonly facts: readonly FactReport[];
   readonly disputed: FactReport | undefined;
+  /** One that was entered under an indicator. The company's value for its year takes its place. */
+  readonly figure: FactReport | undefined;
   readonly type: FactType;
   readonly isGroupHidden: boolean;
   readonly publishesAccounts: boolean;
@@ -48,14 +50,16 @@ async function load(request: Visit): Promise<FiguresPage> {
   const { ctx, company } = visit;
   const facts = await readableFacts(visit);
   const disputes = await formParameter(visit, 'conteste');
-  const disputed = facts.find((one) => one.id === disputes && !one.fromFigures);
-  if (disputes !== '' && visit.request.method === 'GET') found(disputed);
-  const type = disputed?.type ?? (await askedType(visit));
+  const corrected = facts.find((one) => one.id === disputes);
+  if (disputes !== '' && visit.request.method === 'GET') found(corrected);
+  const [disputed, figure] = corrected?.fromFigures ? [undefined, corrected] : [corrected, undefined];
+  const type = corrected?.type ?? (await askedType(visit));
   const choices = await readGroupChoices(ctx.db, company.id);
   return {
     visit,
     facts,
     disputed,
+    figure,
     type,
     isGroupHidden: hidesGroup(choices, groupOf(type)),
     publishesAccounts: choices.accounts === 'public',
@@ -77,12 +81,13 @@ const proposalForm: DeclaredForm<FiguresPage> = fieldForm({
   fields: (_: Visit, { type, disputed }: FiguresPage) =>
     requestField(type, disputed).folding(w.details, disputed ? [] : rareFields),
   form: ({ lang }, page) => {
-    const { visit, type, disputed, isGroupHidden } = page;
+    const { visit, type, disputed, figure, isGroupHidden } = page;
+    const corrected = disputed ?? figure;
     const effect = isGroupHidden ? w.groupIsHidden[lang] : type === 'round' && w.roundLead[lang];
     return {
       path: pathOf(visit),
       intro: disputed ? requestWords.disputeLead[lang] : [w.lead[lang], effect].filter(Boolean).join(' '),
-      values: { given: disputed ? factAsGiven(disputed) : suggestedValues(page) },
+      values: { given: corrected ? factAsGiven(corrected) : suggestedValues(page) },
       hidden: { type, conteste: disputed?.id ?? '' },
       button: w.send[lang],
     };
@@ -130,7 +135,8 @@ function Requests({ visit, sent }: { visit: CompanyVisit; sent: readonly SentFig
 }
 
 function Proposal({ page }: { page: FiguresPage }): VNode {
-  const { visit, type, disputed } = page;
+  const { visit, type } = page;
+  const disputed = page.disputed ?? page.figure;
   const usual = usualTypes.find((one) => one === type);
   const title = usual ? w[usual] : requestWords.propose;
   return (
@@ -166,11 +172,7 @@ function Recorded({ page: { visit, facts } }: { page: FiguresPage }): VNode {
               <p class="company-row-title">{factText(fact, lang)}</p>
               {fact.confidential && <p class="company-row-details">{factWords.confidential[lang]}</p>}
             </div>
-            <a
-              class="button"
-              data-kind="secondary"
-              href={visit.href(pathOf(visit, fact.fromFigures ? { type: fact.type } : { conteste: fact.id }))}
-            >
+            <a class="button" data-kind="secondary" href={visit.href(pathOf(visit, { conteste: fact.id }))}>
               {w.correct[lang]}
               <span class="visually-hidden"> ({factText(fact, lang)})</span>
             </a>
@@ -184,7 +186,8 @@ function Recorded({ page: { visit, facts } }: { page: FiguresPage }): VNode {
 export function ownFigureScreens(frame: CompanyFrame): ActScreens {
   const show: Screen = async (request) => {
     const page = await load(request);
-    const { visit, facts, disputed } = page;
+    const { visit, facts } = page;
+    const disputed = page.disputed ?? page.figure;
     const sent = disputed ? [] : await sentFigures(visit);
     const selectionPath = companyPath(visit.company, '/selection');
     return frame(visit, {

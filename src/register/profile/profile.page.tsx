@@ -120,9 +120,7 @@ export async function profileJson(visit: Visit, { actor, relations }: ActorProfi
 /** The figures of a profile, as files hold them. */
 function filed({ slug, name }: ActorName, { indicator, years }: FiguresOfIndicator): FileFigure[] {
   return years.flatMap(({ figures, shownId }) =>
-    figures
-      .filter((one) => one.code !== null)
-      .map((one) => ({ ...one, actor: { slug, name }, indicator, shown: one.id === shownId })),
+    figures.map((one) => ({ ...one, actor: { slug, name }, indicator, shown: one.id === shownId })),
   );
 }
 

@@ -1,7 +1,7 @@
 import { sql } from 'kysely';
 import { type CitedFigure, type Figure, type Indicator, percentageFault } from '#evidence/public.ts';
 import { type Repeated, runAction } from '#journal/action.ts';
-import type { Said } from '#kit/base/i18n.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -11,6 +11,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { hidden } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
+import { territoryWords } from '#register/public.ts';
 import { holdCandidature } from '../../candidatures/locks.queries.ts';
 import { type Candidature, findCandidature } from '../../candidatures/queries.ts';
 import { labelPermissions, ownCandidature, signature } from '../../core/permissions.ts';
@@ -268,5 +269,10 @@ function saidCount(count: RegisterCount): { readonly definition: Said; readonly 
           fr: w.jobs.fr(count.year, count.known, count.all),
           en: w.jobs.en(count.year, count.known, count.all),
         };
-  return { definition, perimeter: names === '' ? w.wholeRegister : { fr: names, en: names } };
+  const place = names === '' ? w.wholeRegister : { fr: names, en: names };
+  // Every reader of a figure prints its perimeter, so what the count leaves out is said there.
+  const large = count.counted === 'jobs' ? count.largeWithoutJobs : 0;
+  const perimeterIn = (lang: Lang): string =>
+    large > 0 ? `${place[lang]}, ${territoryWords.withoutLarge[lang](large)}` : place[lang];
+  return { definition, perimeter: { fr: perimeterIn('fr'), en: perimeterIn('en') } };
 }

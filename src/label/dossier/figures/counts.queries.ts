@@ -50,7 +50,13 @@ export type RegisterCount = {
   readonly path: string;
 } & (
   | { readonly counted: Exclude<CountKind, 'jobs'> }
-  | { readonly counted: 'jobs'; readonly year: number; readonly known: number; readonly all: number }
+  | {
+      readonly counted: 'jobs';
+      readonly year: number;
+      readonly known: number;
+      readonly all: number;
+      readonly largeWithoutJobs: number;
+    }
 );
 
 /** Null where nobody is counted: no zero stands for what is not known. */
@@ -69,7 +75,7 @@ export async function registerCount(
   // Without communes the whole register would be counted, which says nothing of a city abroad.
   if ((await findAim(ctx, candidatureId)).country !== null) return null;
   const day = civilDay(ctx.now());
-  const { companies, jobs, perimeter } = await measureTerritory(ctx, day);
+  const { companies, jobs, perimeter, largeWithoutJobs } = await measureTerritory(ctx, day);
   const all = companies.length;
   if (all === 0) return null;
   const territories = perimeter.codes.flatMap((code) => findTerritory(code) ?? []);
@@ -81,7 +87,7 @@ export async function registerCount(
     const { minimum, years, known } = jobs;
     if (minimum === null || years === null) return null;
     const precision = isPartialTotal(jobs, all) ? 'more_than' : 'exact';
-    return { ...shared, counted, value: minimum, year: years.last, known, all, precision };
+    return { ...shared, counted, value: minimum, year: years.last, known, all, largeWithoutJobs, precision };
   }
   if (counted === 'research') {
     const value = (await readObservatory(ctx, day)).origins.recherche.size;
