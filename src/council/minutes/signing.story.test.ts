@@ -171,6 +171,6 @@ onPeople('from the close of a sitting to signed minutes, which then keep their b
   world.at('2026-12-21T09:00:00Z');
   await correctMember(clerk, 2, { name: 'Nom corrigé', commune: 'Lannion' });
   await correctMember(clerk, 5, { commune: '' });
-  assert.equal((await clerk.post(`${base}/proces-verbal`, { 'excused-12': 'yes' })).status, 422);
+  (await clerk.post(`${base}/proces-verbal`, { 'excused-12': 'yes' })).withStatus(409, 422);
   assert.deepEqual(await checksums(), issued);
 });

@@ -77,8 +77,7 @@ onPeople('closed and archived companies are left out of renewals and mailings by
   await lead.send((await renewal()).shows(filled(closedWords.question, 2)).form(memberWords.renew));
   assert.deepEqual(await membersIn(world, 2027), ['beta']);
   const form = (await renewal()).form(memberWords.renew);
-  const { closed: __, ...unasked } = form.fields;
-  await lead.post(form.action, unasked);
+  await lead.send(form, { closed: 'include' });
   assert.deepEqual(await membersIn(world, 2027), ['alpha', 'beta', 'gamma']);
 });
 
