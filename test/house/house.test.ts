@@ -176,6 +176,7 @@ test('one throat: transactions open in the journal and in migrations only', () =
 
 /** Jobs, commands, start-up and bookkeeping: nobody asks for these writes, so there is no permission or key to check. */
 const writesWithoutRequester = [
+  'council/votes/purge.actions.ts',
   'events/reminders/actions.ts',
   'evidence/pieces/retention.actions.ts',
   'funding/applications/deadlines.actions.ts',

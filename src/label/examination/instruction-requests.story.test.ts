@@ -9,8 +9,8 @@ import {
   rehearsalFile,
 } from '../../../test/harness/filed-candidature.ts';
 import { story } from '../../../test/harness/world.ts';
-import { awaitedWords } from '../candidatures/awaited-requests.messages.ts';
 import { findDeposit } from '../candidatures/deposits.queries.ts';
+import { awaitedWords } from '../core/awaited-requests.messages.ts';
 import { dossierWords } from '../core/dossier.messages.ts';
 
 const exchanges = `${rehearsalFile}/dossier/echanges`;

@@ -10,22 +10,18 @@ import type { Stage } from '#kit/ui/record/stages.tsx';
 import { callWords } from '../../calls/messages.ts';
 import { lastEdition } from '../../calls/queries.ts';
 import { ownDossier } from '../../candidatures/access.page.ts';
-import {
-  AwaitedRequests,
-  awaitedRequests,
-  requestPath,
-} from '../../candidatures/awaited-requests.component.tsx';
-import { awaitedWords } from '../../candidatures/awaited-requests.messages.ts';
 import { externalCall } from '../../candidatures/external.queries.ts';
 import { dossierFrame, publicCrumbs } from '../../candidatures/navigation.component.tsx';
 import { fileNow } from '../../candidatures/progress.queries.ts';
 import type { Candidature } from '../../candidatures/queries.ts';
 import { StandingBadge, StandingNotice, StateBadge } from '../../candidatures/status.component.tsx';
 import { AreaLink } from '../../core/area-link.component.tsx';
+import { awaitedWords } from '../../core/awaited-requests.messages.ts';
 import { dossierNavWords, dossierWords } from '../../core/dossier.messages.ts';
 import { DownloadCard } from '../../core/download-links.component.tsx';
 import { labelPermissions } from '../../core/permissions.ts';
 import { questionnaireWords } from '../../core/questionnaire.messages.ts';
+import { AwaitedRequests, awaitedRequests, requestPath } from '../../dossier/awaited-requests.component.tsx';
 import { readDraft, type SavedDraft } from '../../dossier/draft.queries.ts';
 import { missingFrom, tasksOf } from '../../dossier/tasks.rules.ts';
 import { uploadPath } from '../../dossier/word/access.page.ts';

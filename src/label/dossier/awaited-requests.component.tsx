@@ -6,11 +6,11 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
+import type { Candidature } from '../candidatures/queries.ts';
+import { awaitedWords } from '../core/awaited-requests.messages.ts';
 import { callItems } from '../model/call-items.rules.ts';
 import { labelRequests } from '../model/request-life.rules.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
-import { awaitedWords } from './awaited-requests.messages.ts';
-import type { Candidature } from './queries.ts';
 
 /** An outside writer sees nothing of the examination. */
 export async function awaitedRequests(
