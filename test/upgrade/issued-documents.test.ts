@@ -6,7 +6,7 @@ import { canCheck } from '../current-test.ts';
 import { filesFolder } from '../harness/files-folder.ts';
 import { withoutDejaVu } from '../harness/host-fonts.ts';
 import { issuedHashes, storeIssuedDocuments, withOtherSurroundings } from '../harness/issued-files.ts';
-import { readRecording } from './requests/recording.ts';
+import { checksums } from './documents/checksums.ts';
 import { fixture, readSnapshot } from './snapshot.ts';
 import { upgraded } from './upgraded.ts';
 
@@ -28,13 +28,12 @@ for (const release of ['7153cd828', 'dca61ab00'])
     assert.deepEqual((await verifyFiles(world.ctx)).faults, []);
     await withOtherSurroundings(world, async () => assert.deepEqual(await issuedHashes(world), issued));
 
-    const recorded = readRecording(release).fixtures.find((one) => one.fixture === name)?.documents ?? [];
-    const given = recorded.filter(({ path }) => !storedElsewhere.test(path));
+    const given = Object.entries(checksums[name] ?? {}).filter(([address]) => !storedElsewhere.test(address));
     assert.ok(given.length > 10);
     const stored = new Set(Object.values(issued));
     if (canCheck(withoutDejaVu))
       assert.deepEqual(
-        given.filter(({ sha256 }) => !stored.has(sha256)).map(({ path }) => path),
+        given.filter(([, checksum]) => !stored.has(checksum)),
         [],
       );
   });
