@@ -244,7 +244,8 @@ test('a first start on a server is empty, and the example is refused once it has
 test('a server that seems to be another machine, and has no TLS, is refused until the URL opts out', async (t) => {
   if (!server?.url.includes('@127.0.0.1')) return t.skip('no PostgreSQL server on the loopback address');
   // The same server, under an address that Totem does not take for this machine's.
-  const url = (await freshDatabase(server)).replace('@127.0.0.1', '@[::ffff:127.0.0.1]');
+  // Its parameters may name a Unix socket instead.
+  const url = (await freshDatabase(server)).replace('@127.0.0.1', '@[::ffff:127.0.0.1]').replace(/\?.*/, '');
   assertSays((await totem('migrate', { DATABASE_URL: url })).err, commandWords.databaseTls.fr);
   assert.equal((await totem('migrate', { DATABASE_URL: `${url}?sslmode=disable` })).code, 0);
 });
