@@ -1,13 +1,10 @@
 // A mailing through Debian's Postfix on loopback. It needs root.
-// Options: RECIPIENTS (20,000), KILLS (10), PARTS (crashes,speed).
+// Options: RECIPIENTS (20,000), KILLS (10), PARTS (crashes,speed,limit,erasure; or peak, for the large mailing alone).
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { sql } from 'kysely';
 import { createTransport } from 'nodemailer';
-import { openDatabase } from '#kit/db/database.ts';
-import { openPglite } from '#kit/db/pglite-source.ts';
 import { startApp } from '../test/browser/start-app.ts';
 import {
   Copies,
@@ -22,6 +19,7 @@ import {
 import { visitorAt } from '../test/harness/http-visitor.ts';
 import { type Postfix, startPostfix, withoutPostfix } from '../test/harness/postfix.ts';
 import { freshDatabase, postgresServer } from '../test/postgres/server.ts';
+import { measureErasure, measureLimit, runSql } from './mailing-trials.ts';
 import { launch, untilIdle } from './peer-side.ts';
 import { processorSeconds, ratioText, type Spent, spentText } from './processor-time.ts';
 import { launchOf } from './small-host.ts';
@@ -31,7 +29,7 @@ type Say = (line: string) => void;
 const root = fileURLToPath(new URL('../', import.meta.url));
 const recipients = Number(process.env['RECIPIENTS'] ?? 20_000);
 const kills = Number(process.env['KILLS'] ?? 10);
-const parts = process.env['PARTS'] ?? 'crashes,speed';
+const parts = process.env['PARTS'] ?? 'crashes,speed,limit,erasure';
 
 export async function benchMailing(say: Say): Promise<void> {
   if (withoutPostfix) return say(`mailing: skipped, it ${withoutPostfix}`);
@@ -39,7 +37,11 @@ export async function benchMailing(say: Say): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'totem-mailing-'));
   try {
     if (parts.includes('crashes')) await measureCrashes(say, postfix, join(folder, 'crashes'));
-    if (parts.includes('speed')) await measureSpeed(say, postfix, folder);
+    const example = join(folder, 'example');
+    if (parts !== 'crashes') await (await startApp({ dataFolder: example })).stop();
+    if (parts.includes('limit')) await measureLimit(say, postfix, example);
+    if (parts.includes('erasure')) await measureErasure(say, example);
+    if (/speed|peak/.test(parts)) await measureSpeed(say, postfix, example);
   } finally {
     postfix.stop();
     rmSync(folder, { recursive: true, force: true });
@@ -60,20 +62,17 @@ async function measureCrashes(say: Say, postfix: Postfix, dataFolder: string): P
   }
 }
 
-async function measureSpeed(say: Say, postfix: Postfix, folder: string): Promise<void> {
-  const example = join(folder, 'example');
-  await (await startApp({ dataFolder: example })).stop();
+async function measureSpeed(say: Say, postfix: Postfix, example: string): Promise<void> {
   say('Seconds by the clock (and of processor, without Postfix’s), from the form to the last delivery');
   const measure = async (count: number): Promise<Spent> => {
-    const data = join(folder, String(count));
+    const data = `${example}-${count}`;
     cpSync(example, data, { recursive: true });
-    const source = await openPglite({ folder: join(data, 'database'), template: null });
-    await sql.raw(subscribersSql(count)).execute(openDatabase(source));
-    await source.close();
+    await runSql(data, subscribersSql(count));
     const { peak, ...spent } = await timeMailing(postfix, data, count);
-    say(`${count} recipients: ${spentText(spent)}, peak ${Math.round(peak)} MB (target: 537)`);
+    say(`${count} recipients: ${spentText(spent)}, peak ${Math.round(peak)} MB (target: 480)`);
     return spent;
   };
+  if (!parts.includes('speed')) return void (await measure(recipients));
   const small = await measure(recipients / 10);
   const bare = await timeBareLoop(postfix, recipients / 10);
   say(

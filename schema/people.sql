@@ -214,6 +214,7 @@ CREATE TABLE people.mailing (
   send_at timestamptz,
   saved_at timestamptz NOT NULL,
   version integer NOT NULL DEFAULT 1,
+  shared_texts text[],
   PRIMARY KEY (id),
   FOREIGN KEY (mandate_id) REFERENCES people.mandate(id),
   CONSTRAINT mailing_has_time CHECK (state = 'draft' OR send_at IS NOT NULL),
@@ -308,23 +309,30 @@ CREATE TABLE people.outbox_message (
   text_rank integer,
   paused boolean NOT NULL DEFAULT false,
   unsubscribed boolean NOT NULL DEFAULT false,
+  priority smallint NOT NULL DEFAULT 1,
+  listed_as text[],
+  quota jsonb,
   PRIMARY KEY (id),
   FOREIGN KEY (mandate_id) REFERENCES people.mandate(id),
-  CHECK (failure IN ('permanent', 'temporary', 'configuration', 'quota', 'unconfirmed', 'expired', 'outdated', 'stopped', 'refused', 'stale')),
+  CHECK (failure IN ('permanent', 'temporary', 'configuration', 'quota', 'unconfirmed', 'expired', 'outdated', 'stopped', 'refused', 'stale', 'unlisted', 'mention')),
   CHECK (format IN ('plain', 'markdown')),
   CHECK (state IN ('waiting', 'sending', 'sent', 'given_up')),
   CONSTRAINT outbox_sent_has_moment CHECK ((state = 'sent') = (sent_at IS NOT NULL))
 );
 CREATE INDEX outbox_age ON people.outbox_message (created_at);
 CREATE INDEX outbox_failed ON people.outbox_message (created_at) WHERE state <> 'sent' AND erased_at IS NULL AND (state = 'sending' OR last_error IS NOT NULL);
+CREATE INDEX outbox_in_doubt ON people.outbox_message (next_attempt_at) WHERE state = 'sending' OR failure = 'unconfirmed';
 CREATE INDEX outbox_mailing ON people.outbox_message (mailing_id) WHERE mailing_id IS NOT NULL;
-CREATE INDEX outbox_next ON people.outbox_message (bulk, (mailing_id IS NOT NULL), created_at) WHERE state = 'waiting' AND NOT paused;
+CREATE INDEX outbox_next ON people.outbox_message (priority, useful_until, created_at) WHERE state = 'waiting' AND NOT paused;
 CREATE UNIQUE INDEX outbox_once_a_mailing ON people.outbox_message (mailing_id, lower(recipient), text_rank) WHERE text_rank IS NOT NULL AND recipient <> '';
-CREATE INDEX outbox_recipient ON people.outbox_message (lower(recipient)) WHERE erased_at IS NULL;
+CREATE INDEX outbox_quota ON people.outbox_message (refused_at) WHERE quota IS NOT NULL;
+CREATE INDEX outbox_recipient ON people.outbox_message (lower(recipient));
+CREATE INDEX outbox_reply_to ON people.outbox_message (lower(reply_to)) WHERE reply_to IS NOT NULL;
 CREATE INDEX outbox_sent ON people.outbox_message (sent_at) WHERE sent_at IS NOT NULL;
 CREATE INDEX outbox_unsent ON people.outbox_message (created_at) WHERE state <> 'sent' AND erased_at IS NULL;
 CREATE INDEX outbox_useful_until ON people.outbox_message (useful_until) WHERE state = 'waiting';
 CREATE INDEX outbox_waiting ON people.outbox_message (next_attempt_at) WHERE state = 'waiting' AND NOT paused;
+CREATE INDEX outbox_words ON people.outbox_message USING gin (people.words((((((subject || ' ') || body) || ' ') || COALESCE(kept_text, '')) || ' ') || COALESCE(reply_to, ''))) WHERE erased_at IS NULL;
 
 CREATE TABLE people.outbox_webhook (
   id uuid NOT NULL,
@@ -488,6 +496,7 @@ CREATE TABLE people.unsubscribe_link (
   PRIMARY KEY (token_hash),
   FOREIGN KEY (message_id) REFERENCES people.outbox_message(id) ON DELETE CASCADE
 );
+CREATE INDEX unsubscribe_link_erasure ON people.unsubscribe_link (lower(mailbox_hash));
 CREATE INDEX unsubscribe_link_mailbox ON people.unsubscribe_link (mailbox_hash);
 CREATE INDEX unsubscribe_link_message ON people.unsubscribe_link (message_id);
 
@@ -597,4 +606,25 @@ AS $function$
       where id in (select organisation_id from people.main_organisation) or kind = 'programme_office'
       order by array_position(array['programme_office', 'territory'], kind), id limit 1),
     'Totem')
+$function$;
+
+CREATE OR REPLACE FUNCTION people.whole_text(stored text, mailing_id uuid)
+ RETURNS text
+ LANGUAGE sql
+ STABLE
+AS $function$
+  select case when mailing_id is null or strpos(stored, chr(30)) = 0 then stored else (
+    select case when count(passage) = count(*) then string_agg(passage, '' order by rank) end from (
+      select rank, case rank % 2 when 0 then shared[piece::integer] else piece end as passage
+      from (select shared_texts || '{}'::text[] as shared from people.mailing where id = mailing_id offset 0) as mailing,
+        string_to_table(stored, chr(30)) with ordinality as pieces (piece, rank)) as passages) end
+$function$;
+
+CREATE OR REPLACE FUNCTION people.words(whole text)
+ RETURNS text[]
+ LANGUAGE sql
+ IMMUTABLE PARALLEL SAFE
+AS $function$
+  select array(select distinct left(word, 30) from regexp_split_to_table(
+    regexp_replace(lower(normalize(whole, NFKD) collate "C"), '[\u0300-\u036f]', '', 'g'), '[^a-z0-9]+') as word where word <> '')
 $function$;

@@ -505,6 +505,7 @@ CREATE TABLE register.contact (
   CONSTRAINT contact_named CHECK (name IS NOT NULL OR email IS NOT NULL OR phone IS NOT NULL)
 );
 CREATE UNIQUE INDEX contact_address_once ON register.contact (actor_id, email) WHERE deleted_at IS NULL;
+CREATE INDEX contact_email ON register.contact (email);
 CREATE UNIQUE INDEX contact_one_main ON register.contact (actor_id) WHERE main AND deleted_at IS NULL;
 CREATE TRIGGER address_changes_forgotten AFTER DELETE ON register.contact REFERENCING OLD TABLE AS removed FOR EACH STATEMENT EXECUTE FUNCTION people.forget_address_changes();
 CREATE TRIGGER contact_added_noted AFTER INSERT ON register.contact REFERENCING NEW TABLE AS changed FOR EACH STATEMENT EXECUTE FUNCTION register.note_contacts();
@@ -1357,6 +1358,7 @@ CREATE TABLE register.membership (
   CHECK (year >= 1990 AND year <= 2199)
 );
 CREATE INDEX membership_actor ON register.membership (actor_id);
+CREATE INDEX membership_email ON register.membership (email);
 CREATE INDEX membership_holder ON register.membership (holder);
 CREATE UNIQUE INDEX membership_once ON register.membership (territory_id, year, holder) WHERE deleted_at IS NULL;
 CREATE INDEX membership_unlinked ON register.membership (territory_id) WHERE actor_id IS NULL AND organisation IS NOT NULL AND deleted_at IS NULL;

@@ -123,4 +123,4 @@ export { stopUnlessRecentSignIn } from './sign-in/landing.queries.ts';
 export { findViewers, mandatesInForce } from './sign-in/queries.ts';
 export { heldMailNotice } from './waiting-mail/held.queries.ts';
 export { lastSentMailing } from './waiting-mail/mailings.queries.ts';
-export { wasDropped } from './waiting-mail/rules.ts';
+export { dropReasons, wasDropped } from './waiting-mail/rules.ts';

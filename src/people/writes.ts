@@ -18,6 +18,8 @@ import { refusedAddresses } from './mail-status/writes.ts';
 import type { MailAttachment } from './outbox/attachment.rules.ts';
 import { type BulkOrigin, withUnsubscribeUrl } from './outbox/bulk.rules.ts';
 import { keptText } from './outbox/kept-text.rules.ts';
+import { priorities, priorityOf, singlesMax } from './outbox/mailings/priority.rules.ts';
+import { withoutSeparators } from './outbox/mailings/shared-text.rules.ts';
 import type { OutboxTables } from './outbox/tables.ts';
 
 export { answerAddressQuestion, passAddressChanges, recordSamePerson } from './addresses/changes.writes.ts';
@@ -86,6 +88,10 @@ export interface Message extends TranslatedMail {
   readonly mailingId?: string;
   /** In a stored mailing, an address gets each rank once: 0, then 1 for another text. */
   readonly textRank?: number;
+  /** In a stored mailing: takes out of a text the passages that the mailing holds. */
+  readonly shorten?: (text: string) => string;
+  /** The kinds of record through which a mailing found the recipient. It leaves only while one of them is left. */
+  readonly listedAs?: readonly string[] | undefined;
   /** Kept out of the demo's visible outbox, whoever the recipient is. */
   readonly confidential?: boolean;
   /** Its text stays readable in the organisation's history, without its personal links. That of bulk mail always does. */
@@ -106,35 +112,60 @@ export async function addMessages(
   messages: readonly (Message & { readonly at: Date; readonly bulk?: boolean })[],
 ): Promise<string[]> {
   if (messages.length === 0) return [];
-  const rows = messages.map(({ from = defaultSender(tx), lang = 'fr', ...one }) => ({
-    ...one,
-    ...(from !== 'site' && from),
-    id: newId(one.at),
-    about: one.about && [one.about].flat(),
-    namesSite: one.namesSite ?? from === 'site',
-    body: withGreeting(one.body, lang),
-    ...((one.keepsText || one.bulk) && keptTexts({ ...one, body: withGreeting(one.body, lang) })),
-  }));
+  const isToMany = await writesToMany(tx, messages.length);
+  const rows = messages.map(
+    ({ from = defaultSender(tx), lang = 'fr', shorten = withoutSeparators, ...one }) => {
+      const body = withGreeting(one.body, lang);
+      return {
+        ...one,
+        ...(from !== 'site' && from),
+        id: newId(one.at),
+        about: one.about && [one.about].flat(),
+        namesSite: one.namesSite ?? from === 'site',
+        priority: priorityOf(one, isToMany || (from !== 'site' && !isCausedByPerson(tx))),
+        body: shorten(body),
+        ...((one.keepsText || one.bulk) && keptTexts({ ...one, body }, shorten)),
+      };
+    },
+  );
+  if (!isToMany) singles.get(tx.getExecutor())?.push(...rows.map((one) => one.id));
   await sql`
     ${prepared} insert into people.outbox_message (id, recipient, subject, body, state, created_at, next_attempt_at, useful_until,
       attempts, confidential, bulk, mandate_id, office_role, organisation_id, reply_to, attachment, kept_text, company_id,
-      about, format, mailing_id, text_rank, exempt_from_hold)
+      about, format, mailing_id, text_rank, priority, listed_as, exempt_from_hold)
     select given.id, recipient,
       case when "namesSite" then replace(coalesce(own ->> 'subject', subject), '{site}', people.site_name())
         else coalesce(own ->> 'subject', subject) end,
       coalesce(own ->> 'body', body), 'waiting', at, at, "usefulUntil",
       0, confidential is true, bulk is true, "mandateId", role, "organisationId", "replyTo", attachment,
-      coalesce(own ->> 'kept', kept), "companyId", nullif(about, '[]'), format, "mailingId", "textRank",
+      coalesce(own ->> 'kept', kept), "companyId", nullif(about, '[]'), format, "mailingId", "textRank", priority, "listedAs",
       (select held_since from totem.site_state where ${isCausedByPerson(tx)})
     from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb)
       as given (id uuid, recipient text, subject text, body text, versions jsonb, at timestamptz, "usefulUntil" timestamptz,
         confidential boolean, bulk boolean, "mandateId" uuid, role text, "organisationId" uuid, "replyTo" text, attachment jsonb,
-        "namesSite" boolean, kept text, "companyId" uuid, about jsonb, format text, "mailingId" uuid, "textRank" integer)
+        "namesSite" boolean, kept text, "companyId" uuid, about jsonb, format text, "mailingId" uuid, "textRank" integer,
+        priority smallint, "listedAs" text[])
     left join lateral (select versions -> coalesce(mail_lang, sign_in_lang) as own
       from people.person where versions is not null and email = lower(recipient)) as reader on true`.execute(
     tx,
   );
   return rows.map((one) => one.id);
+}
+
+/** By transaction, the ids of its messages while they are few, then null. */
+const singles = new WeakMap<object, string[] | null>();
+
+/** Whether the transaction, with `count` more messages, writes to many. Its earlier ones then become notices too. */
+async function writesToMany(tx: Tx, count: number): Promise<boolean> {
+  const key = tx.getExecutor();
+  const earlier = singles.has(key) ? singles.get(key) : [];
+  if (!earlier) return true;
+  const isToMany = earlier.length + count > singlesMax;
+  singles.set(key, isToMany ? null : earlier);
+  if (isToMany && earlier.length > 0)
+    await sql`update people.outbox_message set priority = ${priorities.notice}
+      where id = any(${earlier}::uuid[]) and priority = ${priorities.single}`.execute(tx);
+  return isToMany;
 }
 
 /** Of whoever signs the transaction: where replies go, for a message from `site` that they cause. */
@@ -147,10 +178,13 @@ export async function authorAddress(tx: Tx): Promise<string | null> {
 }
 
 /** The text to keep, beside the body of each version. */
-function keptTexts({ body, versions, format, bulk = false }: Message & { readonly bulk?: boolean }): object {
+function keptTexts(
+  { body, versions, format, bulk = false }: Message & { readonly bulk?: boolean },
+  shorten: (text: string) => string,
+): object {
   const withKept = (version: MailText): object => ({ ...version, kept: keptText(version.body, bulk) });
   return {
-    kept: keptText(plainMail(body, format), bulk),
+    kept: shorten(keptText(plainMail(body, format), bulk)),
     ...(versions && { versions: { fr: withKept(versions.fr), en: withKept(versions.en) } }),
   };
 }

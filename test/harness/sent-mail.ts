@@ -13,7 +13,9 @@ export async function deliveredMail(world: World): Promise<Mail[]> {
     undefined,
     mailingLookOf,
   );
-  return sent;
+  // An id starts with its time. Stories read the mail in the order in which it was written, and bulk mail last.
+  const order = (mail: Mail): string => `${Number(Boolean(mail.unsubscribeUrl))}${mail.id?.slice(0, 13)}`;
+  return sent.sort((a, b) => order(a).localeCompare(order(b)));
 }
 
 /** The same, with only the messages that have an attachment. */

@@ -87,7 +87,7 @@ export interface MailFilter {
 export async function outbox(world: World, { to, subject, body }: MailFilter = {}): Promise<StoredMail[]> {
   const mails = await sqlOn<StoredMail>(
     world,
-    `select recipient as "to", subject, body, state from people.outbox_message
+    `select recipient as "to", subject, coalesce(people.whole_text(body, mailing_id), '') as body, state from people.outbox_message
      where $1::text is null or recipient = $1 order by created_at, id`,
     [to ?? null],
   );

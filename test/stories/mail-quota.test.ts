@@ -33,11 +33,12 @@ story(
     };
     const mailer = smtpMailer(server.url, 'totem@example.org');
     const start = world.ctx.now().getTime();
-    for (let hour = 0; hour <= 72; hour += 6) {
+    for (let hour = 0; hour <= 96; hour += 6) {
       world.at(new Date(start + hour * hourMs).toISOString());
       let sent = 1;
       while (sent > 0) ({ sent } = await deliverOutbox(world.ctx, mailer));
-      assert.equal(server.delivered.length, 500 * (1 + Math.floor(hour / 24)));
+      // Once refused, Totem leaves a tenth of the limit for sign-in links.
+      assert.equal(server.delivered.length, Math.min(2000, 500 + 450 * Math.floor(hour / 24)));
     }
     server.close();
     assert.equal(new Set(server.delivered).size, 2000);

@@ -81,6 +81,8 @@ export async function rowsOf(source: ConnectionSource, table: Omit<Table, 'rows'
 
 /** Where the rows of a released table are now, under its column names. */
 const movedTables: Readonly<Record<string, string>> = {
+  'people.outbox_message': `(select whole.* from people.outbox_message as m, jsonb_populate_record(m, jsonb_build_object(
+    'body', people.whole_text(body, mailing_id), 'kept_text', people.whole_text(kept_text, mailing_id))) as whole) as moved`,
   'funding.sign_up': `(select *, replace(call, 'funding/call/', '') as call_id from intake.sign_up) as moved`,
 };
 

@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import { hasSecret, unsubscribedAmong } from '#people/public.ts';
+import { dropReasons, hasSecret, unsubscribedAmong } from '#people/public.ts';
 import type { Reader } from '../core/queries.ts';
 import { eventInvitationLinkKind } from './link-kind.rules.ts';
 import type { Guest, Invitee } from './rules.ts';
@@ -14,7 +14,7 @@ const columns = sql`i.id, i.email, i.name, i.organisation, i.at, coalesce(${regi
   (select 'failed' from people.outbox_message where id = i.message_id and state = 'given_up'), 'none') as answer`;
 
 const wasDropped = sql`exists (select from people.outbox_message
-  where id = message_id and failure in ('outdated', 'stopped', 'refused'))`;
+  where id = message_id and failure = any(${dropReasons}::text[]))`;
 
 /** One row for each address. The caller has read the event in its own territory. */
 export async function readInvitees({ db }: Db, eventId: string): Promise<Invitee[]> {

@@ -117,6 +117,7 @@ const answers = {
     ['RCPT', '452 4.2.2 The email account that you tried to reach is over quota. - gsmtp'],
     ['RCPT', hangUp],
     ['DATA', hangUp],
+    ['AUTH', '454 Temporary authentication failure'],
   ],
   unconfirmed: [['.', hangUp]],
 } as const;

@@ -105,6 +105,8 @@ export function classify(error: SmtpError, wasHandedOver: boolean): Verdict {
   const fault = blamed(response, wasHandedOver);
   const affectsAll = responseCode >= 400 && !wasHandedOver && command !== 'RCPT TO' && command !== 'DATA';
   if (fault === 'quota') return { failure: 'quota', affectsAll };
+  // RFC 4954 §6: the server could not check the login, which may be right.
+  if (code === 'EAUTH' && responseCode === 454) return { failure: 'temporary', affectsAll: true };
   const badCertificate = code === 'ESOCKET' && /certificate|ssl|tls/i.test(message);
   const badSender = code === 'EENVELOPE' && responseCode === 0 && message.startsWith('Invalid sender');
   if (badSender || code === 'EAUTH' || code === 'ETLS' || badCertificate)

@@ -91,6 +91,8 @@ test('a message reaches the server whole, accents and lone dots included, under 
   assert.equal(mail.login, '\0user\0p@ss');
   assert.equal(bodyOf(mail.lines).trimEnd(), text.trimEnd());
   assert(mail.lines.includes('Auto-Submitted: auto-generated'));
+  for (const name of ['Open', 'Click'])
+    assert(mail.lines.some((line) => line.toLowerCase() === `x-mailjet-track${name}: 0`.toLowerCase()));
   assert(mail.lines.some((line) => /^Subject: =\?UTF-8\?/i.test(line)));
 });
 

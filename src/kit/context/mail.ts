@@ -24,6 +24,8 @@ export interface Mail {
   readonly unsubscribeUrl?: string;
   /** For bulk mail: names its sender's list, such as `armor.totem.example` (RFC 2919). */
   readonly listId?: string;
+  /** It is then not marked as automatic, which would make a helpdesk set it aside. */
+  readonly isWrittenByPerson?: boolean;
   /** The extension of each name gives its media type. */
   readonly attachments?: readonly { readonly filename: string; readonly content: Uint8Array }[];
 }
@@ -156,10 +158,14 @@ function attachmentsOf({
 function headersOf({
   unsubscribeUrl,
   listId,
+  isWrittenByPerson,
 }: Mail): Record<string, string | { prepared: true; value: string }> {
   return {
     // RFC 3834 §5: asks absence responders and the like not to answer.
-    'Auto-Submitted': 'auto-generated',
+    ...(!isWrittenByPerson && { 'Auto-Submitted': 'auto-generated' }),
+    // Mailjet would add a pixel and redirect the links, those that sign in too.
+    'X-Mailjet-TrackOpen': '0',
+    'X-Mailjet-TrackClick': '0',
     ...(listId && { 'List-Id': { prepared: true, value: `<${listId}>` } }),
     ...(unsubscribeUrl && {
       // Prepared, so that the address stays on the header's first line.

@@ -34,11 +34,11 @@ export const outboxData: DataDeclaration = {
     'people.mailing': {
       plain: 'state hold path lang',
       text: 'list_title',
-      erasedText: 'subject content query',
+      erasedText: 'subject content query shared_texts',
       authors: { mandates: 'mandate_id' },
     },
     'people.outbox_message': {
-      plain: 'state failure office_role company_id about format mailing_id',
+      plain: 'state failure office_role company_id about format mailing_id listed_as quota',
       text: 'attachment',
       erasedText: 'subject body kept_text',
       personal: 'last_error',

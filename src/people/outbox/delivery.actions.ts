@@ -2,17 +2,19 @@ import { sql } from 'kysely';
 import { type JournalEvent, record } from '#journal/record.ts';
 import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { MailLimits } from '#kit/context/hosting.ts';
 import { MailError, type Mailer } from '#kit/context/mail.ts';
 import { remedyOf } from '#kit/context/mail-failures.ts';
 import type { MailAbout } from '#kit/context/mail-topic.ts';
-import { readOnly } from '#kit/db/database.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { MailFormat } from '#kit/formats/mail-markdown.ts';
 import type { RecurringTask } from '#kit/jobs/recurring-task.ts';
 import type { Log } from '#kit/ui/handle.ts';
 import { isDeadAddress } from '../mail-status/rules.ts';
 import { forgetDeadAddress, noteDeadAddress } from '../mail-status/writes.ts';
 import { isNotHeld } from '../waiting-mail/held.queries.ts';
-import { stillHolds } from '../waiting-mail/queries.ts';
+import { reasonToDrop } from '../waiting-mail/queries.ts';
+import type { DropReason } from '../waiting-mail/rules.ts';
 import { dropMessages } from '../waiting-mail/writes.ts';
 import { attachmentBytes } from './attachment.queries.ts';
 import type { MailAttachment } from './attachment.rules.ts';
@@ -20,9 +22,11 @@ import { unsubscribeUrlIn } from './bulk.rules.ts';
 import { isSendersFault, retryTime, withoutAddresses, withoutSecrets } from './delivery.rules.ts';
 import { mailParts } from './html-part.actions.ts';
 import type { FindLook, SenderLook } from './look.queries.ts';
-import { isSingleMessage, readAllowance } from './mailings/pace.queries.ts';
-import { hasLimit } from './mailings/pace.rules.ts';
+import { countSent, readLimits } from './mailings/pace.queries.ts';
+import { hasLimit, lastPriority, type Quota, quotaShown } from './mailings/pace.rules.ts';
+import { priorities } from './mailings/priority.rules.ts';
 import { remedyWords } from './messages.ts';
+import { wholeBody } from './queries.ts';
 import { replyAddressOf, senderNameOf } from './sender.queries.ts';
 import type { OutboxTables } from './tables.ts';
 
@@ -60,6 +64,9 @@ interface Claimed extends Sender {
   readonly attempts: number;
   readonly createdAt: Date;
   readonly bulk: boolean;
+  readonly priority: number;
+  readonly mandateId: string | null;
+  readonly listedAs: readonly string[] | null;
   readonly about: readonly MailAbout[] | null;
   readonly format: MailFormat | null;
   readonly refusedAt: Date | null;
@@ -95,7 +102,7 @@ export async function deliverDue<Item>(channel: Channel<Item>): Promise<Delivery
 }
 
 /**
- * Sends the messages that are due, oldest first and bulk mail last, and answers how many left and how many will be tried again or abandoned.
+ * Sends the messages that are due, by priority and within the provider's limits, and answers how many left and how many will be tried again or abandoned.
  * Never twice: a message is claimed and committed before it is handed over (two processes skip each other's), outside any
  * transaction, because a slow mail server must not hold the database. If the program falls in between, the message stays
  * `sending`: whether it left is not known, and only a mailing's is queued again. Each failure is logged, without the message or its recipient.
@@ -112,17 +119,17 @@ export function deliverOutbox(
 ): Promise<DeliveryCount> {
   const signed: Ctx = { ...ctx, author: { kind: 'system', id: 'outbox', mandateId: null } };
   let isInDoubt = false;
-  let allowance: number | undefined;
+  let limits: MailLimits | undefined;
   const readSender = senderReader(findLook);
   return deliverDue<Claimed>({
     claim: async () => {
       if (stopped?.aborted || !(await somethingDue(signed))) return null;
-      allowance = allowance === undefined ? await readAllowance(ctx) : allowance - 1;
-      return claim(signed, { leastTriedFirst: isInDoubt, skipsMailings: allowance <= 0 }, log, readSender);
+      limits ??= await readLimits(ctx);
+      return claim(signed, { leastTriedFirst: isInDoubt, limits }, log, readSender);
     },
     send: async (message) => {
       const error = await hand(ctx, mailer, message);
-      if (error === 'outdated') return markOutdated(signed, message);
+      if (typeof error === 'string') return markDropped(signed, message, error);
       const blamesSender = error !== null && isSendersFault(error.failure);
       const pauses = error?.affectsAll || (blamesSender && (isInDoubt || message.refusedAt === null));
       isInDoubt = blamesSender && !pauses;
@@ -138,8 +145,8 @@ const staleAfterMs = 86_400_000;
 /** Mail that nothing tried to send for a day waited for a mail server. It stays on `/courriels`, where somebody can still send it. */
 async function setAsideStaleMail(ctx: Ctx): Promise<void> {
   const at = ctx.now();
-  // Under the host's limits, a mailing may wait for days.
-  const among = hasLimit(ctx.hosting?.mailLimits) ? isSingleMessage : sql`true`;
+  // Under a limit, mail to many may wait for days.
+  const among = hasLimit(await readLimits(ctx)) ? sql`priority <= ${priorities.single}` : sql`true`;
   const isStale = sql`state = 'waiting' and attempts = 0 and failure is null and ${isNotHeld} and ${among}
     and next_attempt_at < ${new Date(at.getTime() - staleAfterMs)} and (useful_until is null or useful_until > ${at})`;
   const events = (ids: readonly { id: string }[]): JournalEvent[] =>
@@ -195,9 +202,16 @@ async function somethingDue(ctx: Ctx): Promise<boolean> {
   return due !== undefined;
 }
 
+/** The lock keeps two processes from taking the last place under a limit. */
+async function lastPriorityNow(tx: Tx, limits: MailLimits, now: Ctx['now']): Promise<number> {
+  if (!hasLimit(limits)) return priorities.bulk;
+  await sql`select pg_advisory_xact_lock(hashtext('people.outbox_message'))`.execute(tx);
+  return lastPriority(limits, await countSent({ db: readOnly(tx) }, now()));
+}
+
 async function claim(
   ctx: Ctx,
-  { leastTriedFirst, skipsMailings }: { leastTriedFirst: boolean; skipsMailings: boolean },
+  { leastTriedFirst, limits }: { leastTriedFirst: boolean; limits: MailLimits },
   log: Log,
   readSender: ReadSender,
 ): Promise<Claimed | null> {
@@ -220,6 +234,7 @@ async function claim(
       .execute();
     for (const { id } of expired)
       log({ level: 'warn', part: 'outbox', event: 'message.expired', messageId: id });
+    const last = await lastPriorityNow(tx, limits, ctx.now);
     const message = await db
       .with('due', (with_) =>
         with_
@@ -228,10 +243,10 @@ async function claim(
           .where('state', '=', 'waiting')
           .where('next_attempt_at', '<=', at)
           .where(isNotHeld)
-          .$if(skipsMailings, (query) => query.where(isSingleMessage))
+          .where('priority', '<=', last)
           .$if(leastTriedFirst, (query) => query.orderBy(sql`refused_at nulls first`))
-          .orderBy('bulk')
-          .orderBy(sql`(mailing_id is not null)`)
+          .orderBy('priority')
+          .orderBy('useful_until')
           .orderBy('created_at')
           .limit(1)
           .forUpdate()
@@ -241,7 +256,14 @@ async function claim(
       .from('due')
       .set({ state: 'sending', attempts: sql`message.attempts + 1`, next_attempt_at: at })
       .whereRef('message.id', '=', 'due.id')
-      .returning(['message.id', 'message.recipient', 'message.subject', 'message.body', 'message.attempts'])
+      .returning([
+        'message.id',
+        'message.recipient',
+        'message.subject',
+        wholeBody.as('body'),
+        'message.attempts',
+      ])
+      .returning(['message.priority', 'message.mandate_id as mandateId', 'message.listed_as as listedAs'])
       .returning(['message.created_at as createdAt', 'message.bulk', 'message.refused_at as refusedAt'])
       .returning(['message.attachment', 'message.about', 'message.format', senderKey.as('senderKey')])
       .executeTakeFirst();
@@ -253,11 +275,12 @@ async function claim(
 }
 
 /** Null when the mail server took the message. A check that throws delays this message alone. */
-async function hand(ctx: Ctx, mailer: Mailer, message: Claimed): Promise<MailError | 'outdated' | null> {
+async function hand(ctx: Ctx, mailer: Mailer, message: Claimed): Promise<MailError | DropReason | null> {
   const { attachment } = message;
   const look = message.look ?? (message.format === 'markdown' ? { colour: null, logo: null } : null);
   try {
-    if (!(await stillHolds(ctx, message))) return 'outdated';
+    const reason = await reasonToDrop(ctx, message);
+    if (reason) return reason;
     const content = attachment && (await attachmentBytes(ctx, attachment));
     await mailer.send({
       id: message.id,
@@ -265,6 +288,7 @@ async function hand(ctx: Ctx, mailer: Mailer, message: Claimed): Promise<MailErr
       replyTo: message.replyTo,
       subject: message.subject,
       fromName: message.senderName,
+      ...(message.format !== null && { isWrittenByPerson: true }),
       ...(await mailParts(ctx, message, look)),
       ...(attachment &&
         content && {
@@ -279,10 +303,10 @@ async function hand(ctx: Ctx, mailer: Mailer, message: Claimed): Promise<MailErr
   }
 }
 
-async function markOutdated(ctx: Ctx, { id }: Claimed): Promise<null> {
+async function markDropped(ctx: Ctx, { id }: Claimed, reason: DropReason): Promise<null> {
   const event = { event: 'message.discarded', subject: `people/message/${id}` };
   await record<string[], never>(ctx, event, async (tx) =>
-    ok(await dropMessages(tx, sql`id = ${id}`, 'outdated')),
+    ok(await dropMessages(tx, sql`id = ${id}`, reason)),
   );
   return null;
 }
@@ -304,11 +328,21 @@ export async function markSent(ctx: Ctx, { id, attempts }: Pick<Claimed, 'id' | 
   });
 }
 
-/** Since when nothing has left, as far as this message is concerned. */
-async function blockedSince(ctx: Ctx, { createdAt }: Claimed): Promise<Date> {
-  const { rows } = await sql<{ since: Date }>`
-    select greatest(max(sent_at), ${createdAt}) as since from people.outbox_message`.execute(ctx.db);
-  return rows[0]?.since ?? createdAt;
+async function lastSentAt({ db }: Ctx): Promise<Date> {
+  const { rows } = await sql<{
+    at: Date | null;
+  }>`select max(sent_at) as at from people.outbox_message`.execute(db);
+  return rows[0]?.at ?? new Date(0);
+}
+
+async function quotaOf(ctx: Ctx, answer: string, lastSent: Date): Promise<Quota | null> {
+  const blockedMs = ctx.now().getTime() - lastSent.getTime();
+  return quotaShown(
+    withoutAddresses(answer),
+    await countSent(ctx, lastSent, { isSure: true }),
+    blockedMs,
+    ctx.hosting?.mailLimits,
+  );
 }
 
 interface Refusal {
@@ -319,10 +353,15 @@ interface Refusal {
 
 async function markFailed(ctx: Ctx, message: Claimed, { error, pauses }: Refusal, log: Log): Promise<void> {
   const at = ctx.now();
-  const { id, attempts } = message;
+  const { id, attempts, priority, createdAt } = message;
   const { failure } = error;
   const answer = withoutSecrets(error.message);
-  const retryAt = retryTime({ attempts, blockedSince: await blockedSince(ctx, message) }, failure, at);
+  const lastSent = await lastSentAt(ctx);
+  // A link is tried each minute, since the provider's count may go down before it expires.
+  const isUrgent = failure === 'quota' && priority === priorities.link;
+  const blockedSince = isUrgent ? at : new Date(Math.max(lastSent.getTime(), createdAt.getTime()));
+  const retryAt = retryTime({ attempts, blockedSince }, failure, at);
+  const quota = failure === 'quota' && (await quotaOf(ctx, answer, lastSent));
   const event = retryAt === null ? 'message.abandoned' : 'message.delayed';
   const level = failure !== 'configuration' && retryAt !== null ? 'warn' : 'error';
   log({
@@ -348,7 +387,7 @@ async function markFailed(ctx: Ctx, message: Claimed, { error, pauses }: Refusal
         .where('erased_at', 'is', null);
       await update
         .set(retryAt === null ? { state: 'given_up' } : { state: 'waiting', next_attempt_at: retryAt })
-        .set({ last_error: answer, refused_at: at })
+        .set({ last_error: answer, refused_at: at, ...(quota && { quota: JSON.stringify(quota) }) })
         .set({ attempts: isSendersFault(failure) ? Math.max(attempts - 1, 1) : attempts })
         .where('id', '=', id)
         .where('state', '=', 'sending')
@@ -361,6 +400,7 @@ async function markFailed(ctx: Ctx, message: Claimed, { error, pauses }: Refusal
           .set({ next_attempt_at: retryAt, last_error: withoutAddresses(answer) })
           .where('state', '=', 'waiting')
           .where('next_attempt_at', '<', retryAt)
+          .$if(failure !== 'configuration', (query) => query.where('priority', '>', priorities.link))
           .execute();
       return ok(null);
     },

@@ -19,6 +19,7 @@ import {
   sentUnder,
 } from './failures.queries.ts';
 import { outboxPermissions } from './permissions.ts';
+import { wholeBody } from './queries.ts';
 import { eraseMessages } from './writes.ts';
 
 const allowed = those(outboxPermissions, 'mail.follow');
@@ -121,7 +122,7 @@ export function readdressOwnMessage(
       const { rows } = await sql<
         Pick<Message, 'subject' | 'body' | 'format' | 'about' | 'mailingId'> & { mandateId: string }
       >`
-        select subject, body, format, about, mandate_id as "mandateId", mailing_id as "mailingId" from people.outbox_message
+        select subject, ${wholeBody} as body, format, about, mandate_id as "mandateId", mailing_id as "mailingId" from people.outbox_message
         where id = ${id} and ${sentUnder(viewer.mandates)} and ${canBeReaddressed} for update`.execute(tx);
       const [failed] = rows;
       if (!failed) return ok(0);

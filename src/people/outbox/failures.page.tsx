@@ -24,6 +24,7 @@ import {
   hasFailed,
   listCauses,
   listUnsent,
+  remindsAdministrator,
 } from './failures.queries.ts';
 import { MailNotice } from './mail-notice.component.tsx';
 import { failureWords, mailWords, resendRefusals } from './messages.ts';
@@ -99,7 +100,7 @@ function Cause({ visit: { lang }, message }: Props): VNode {
   if (message.state === 'sending') return <>{mailWords.interrupted[lang]}</>;
   return (
     <div>
-      {message.failure && <p>{failureWords[message.failure][lang]}</p>}
+      <p>{failureWords[message.failure][lang]}</p>
       {message.answer && (
         <p class="muted" lang="en">
           <WithAddress text={message.answer} />
@@ -190,7 +191,7 @@ export const mailWorkspace: WorkspaceSource = {
     may(viewer, outboxPermissions, 'mail.follow') ? [setting('/courriels', mailWords.title, about)] : [],
   tasks: async (ctx, viewer) => {
     if (!may(viewer, outboxPermissions, 'mail.follow')) return [];
-    const counts = await countUnsent(ctx);
+    const counts = await countUnsent(ctx, remindsAdministrator(viewer.mandates, ctx.now()));
     const words = { failed: mailWords.task, delayed: mailWords.delayedTask };
     return (['failed', 'delayed'] as const)
       .filter((kind) => counts[kind] > 0)

@@ -10,8 +10,7 @@ export function hasFailed(now: Date, demoOnly: boolean): RawBuilder<boolean> {
   const demo = sql`recipient like ${`%${demoAddressSuffix}`} and not confidential and not exists (
     select from people.person as person where person.email = lower(recipient) and not ${demoAccount('person')})`;
   return sql<boolean>`(state <> 'sent' and erased_at is null and (state = 'sending' or last_error is not null) and recipient <> ''
-    and case state when 'sending' then next_attempt_at < ${interruptedBefore(now)}
-      else last_error is not null and (last_error <> 'TOO_LATE' or failure is not null) end
+    and (state <> 'sending' or next_attempt_at < ${interruptedBefore(now)})
     and ${demoOnly ? demo : sql`true`})`;
 }
 
@@ -36,7 +35,7 @@ export interface FailedMessage {
   readonly state: 'waiting' | 'sending' | 'given_up';
   readonly createdAt: Date;
   readonly nextAttemptAt: Date;
-  readonly failure: Failure | null;
+  readonly failure: Failure;
   /** The mail server's last answer. */
   readonly answer: string | null;
   readonly canBeResent: boolean;
@@ -72,7 +71,7 @@ export async function listFailedMessages(
 ): Promise<FailedMessages> {
   const now = ctx.now();
   const { rows } = await sql<FailedMessage & { total: number }>`
-    select id, recipient, state, created_at as "createdAt", next_attempt_at as "nextAttemptAt", failure,
+    select id, recipient, state, created_at as "createdAt", next_attempt_at as "nextAttemptAt", ${failureKind} as failure,
       nullif(last_error, 'TOO_LATE') as answer, ${canBeResent(now)} as "canBeResent",
       bulk or (mailing_id is not null and kept_text is not null) as "isToContact",
       ${canBeReaddressed} as "canBeReaddressed", case when not confidential then subject end as subject,
@@ -96,8 +95,8 @@ export function sentUnder(mandates: readonly Pick<Mandate, 'id'>[]): RawBuilder<
   return sql<boolean>`mandate_id = any(${mandates.map((one) => one.id)}::uuid[])`;
 }
 
-/** A crash while sending leaves the same doubt as a missing answer. The first releases stored no kind of failure. */
-const failureKind = sql`case when state = 'sending' then 'unconfirmed' else coalesce(failure, 'temporary') end`;
+/** A crash while sending leaves the same doubt as a missing answer. */
+const failureKind = sql`case when state = 'sending' then 'unconfirmed' else failure end`;
 const replyCode = sql`coalesce(replace(substring(last_error from '\\m[45]\\d\\d\\M(?:[ -][45][.]\\d+[.]\\d+)?'), '-', ' '), '')`;
 
 /** SQL: what the failed messages of one cause have in common. */
@@ -144,30 +143,26 @@ export async function findPause(
 /** For how long an author is reminded of mail that was given up. */
 const reminderDays = 14;
 
-/** `delayed` will leave by itself; `failed` will not. */
-export async function countOwnMail(
-  ctx: Pick<Ctx, 'db' | 'now'>,
-  own: RawBuilder<boolean>,
-): Promise<{ delayed: number; failed: number }> {
-  const now = ctx.now();
+/** SQL condition, among the messages that `hasFailed`: its author's home page counts it. */
+export function remindsAuthor(mandates: readonly Pick<Mandate, 'id'>[], now: Date): RawBuilder<boolean> {
   const since = new Date(now.getTime() - reminderDays * 86_400_000);
-  const { rows } = await sql<{ delayed: number; failed: number }>`
-    select count(*) filter (where state = 'waiting')::int as delayed,
-      count(*) filter (where state <> 'waiting' and next_attempt_at > ${since})::int as failed
-    from people.outbox_message where ${own} and ${hasFailed(now, false)} and ${canBeResent(now)}`.execute(
-    ctx.db,
-  );
-  return rows[0] ?? { delayed: 0, failed: 0 };
+  return sql<boolean>`(${sentUnder(mandates)} and ${canBeResent(now)} and (${isDelayed} or next_attempt_at > ${since}))`;
 }
 
-/** Of all the messages on the administrator's list. */
+/** `delayed` will leave by itself; `failed` will not. */
 export async function countUnsent(
   ctx: Pick<Ctx, 'db' | 'now'>,
+  among: RawBuilder<boolean>,
 ): Promise<{ delayed: number; failed: number }> {
   const { rows } = await sql<{ delayed: number; failed: number }>`
     select count(*) filter (where ${isDelayed})::int as delayed, count(*) filter (where not ${isDelayed})::int as failed
-    from people.outbox_message where ${hasFailed(ctx.now(), false)}`.execute(ctx.db);
+    from people.outbox_message where ${among} and ${hasFailed(ctx.now(), false)}`.execute(ctx.db);
   return rows[0] ?? { delayed: 0, failed: 0 };
+}
+
+/** SQL condition: the administrator's home page counts it, since their own mail has its own line there. */
+export function remindsAdministrator(mandates: readonly Mandate[], now: Date): RawBuilder<boolean> {
+  return sql<boolean>`${remindsAuthor(mandates, now)} is not true`;
 }
 
 /** For visitors. Only mail sent under a mandate counts: a pause that began with a sign-in link would tell that its address has an account. */

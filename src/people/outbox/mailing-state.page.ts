@@ -31,14 +31,16 @@ import {
   type OfferedEvent,
 } from './invitation.rules.ts';
 import type { MailingRequest } from './mailing.actions.ts';
-import { invitationWords, reminderWords } from './mailing.messages.ts';
+import { invitationWords, mailingWords, reminderWords } from './mailing.messages.ts';
 import { type Addressee, isReminder, withoutAddresses, withoutSettled } from './mailing.rules.ts';
+import { audienceIfReadable, emptyAudience } from './mailings/audience.page.ts';
 import { type DoubtfulLink, linksTo } from './mailings/checks.rules.ts';
-import { findMailing } from './mailings/queries.ts';
+import { findMailing, listOutcomes } from './mailings/queries.ts';
 import {
+  copyParameter,
   draftParameter,
   isUnsent,
-  type MailingContent,
+  restParameter,
   type StoredMailing,
   withoutDraft,
 } from './mailings/rules.ts';
@@ -99,6 +101,8 @@ export interface MailingState extends Selected {
   readonly pause: Pause | null;
   /** The stored mailing that the form continues. */
   readonly draft: StoredMailing | null;
+  /** That draft, or else the mailing whose text the form starts from. */
+  readonly origin: StoredMailing | null;
   /** The id that the posted form names, even if that draft has been sent or deleted since. */
   readonly draftId: string | null;
   /** What was posted, or else what the form starts from. With a fault, only its texts, for the preview. */
@@ -159,15 +163,27 @@ async function readSelected(
   list: MailedList,
   sources: MailingSources,
   event: InvitedEvent | null,
-  saved: MailingContent | null,
+  origin: StoredMailing | null,
 ): Promise<Selected> {
   const selection = await withSelection(visit);
+  const saved = origin?.content ?? null;
+  const earlier = await listOutcomes(
+    visit.ctx,
+    visit.viewer.acting,
+    selection.url.searchParams.getAll(restParameter),
+  );
+  const reached = new Set(earlier.flatMap((one) => (one.outcome === 'dropped' ? [] : one.recipient)));
   const select = async (reminderChoice: boolean): Promise<Selected> => {
     const url = new URL(selection.url);
     url.searchParams.set(reminderParameter, reminderChoice ? 'oui' : 'non');
-    const audience = await list.audience({ ...selection, url });
-    const recipients = await reachable(visit, list, audience, event, reminderChoice);
-    return { ...(await chooseRecipients(visit, recipients, sources, saved)), audience, reminderChoice };
+    const read = await (origin
+      ? audienceIfReadable(list, { ...selection, url })
+      : list.audience({ ...selection, url }));
+    const audience = read ?? emptyAudience(found(origin));
+    const all = await reachable(visit, list, audience, event, reminderChoice);
+    const recipients = withoutAddresses(all, reached, mailingWords.alreadyGot[visit.lang]);
+    const chosen = await chooseRecipients(visit, recipients, sources, saved);
+    return { ...chosen, obstacle: read ? chosen.obstacle : 'SELECTION_GONE', audience, reminderChoice };
   };
   if (await postedForm(visit)) return select((await hiddenField(visit, 'reminder')) !== '');
   const query = selection.url.searchParams;
@@ -214,12 +230,12 @@ async function readOpenDraft({
   url,
   path,
   request,
-}: Visit): Promise<Pick<MailingState, 'draft' | 'draftId'>> {
+}: Visit): Promise<Pick<MailingState, 'draft' | 'draftId' | 'origin'>> {
   const draftId = url.searchParams.get(draftParameter);
-  if (draftId === null) return { draft: null, draftId };
-  const stored = await findMailing(ctx, viewer.acting, draftId);
+  const stored = await findMailing(ctx, viewer.acting, draftId ?? url.searchParams.get(copyParameter) ?? '');
+  if (draftId === null) return { draft: null, draftId, origin: stored?.path === path ? stored : null };
   const draft = stored && isUnsent(stored) && stored.path === path ? stored : null;
-  return { draft: request.method === 'POST' ? draft : found(draft), draftId };
+  return { draft: request.method === 'POST' ? draft : found(draft), draftId, origin: draft };
 }
 
 async function ownAddressOf({ ctx, viewer }: Visit): Promise<string | null> {
@@ -241,7 +257,7 @@ export async function readMailing(
       : null;
   const event = invitation?.event ?? null;
   const open = await readOpenDraft(selection);
-  const chosen = await readSelected(visit, list, sources, event, open.draft?.content ?? null);
+  const chosen = await readSelected(visit, list, sources, event, open.origin);
   const { audience, mailing, closedNames, groups } = chosen;
   const link = event && linkField(lang, event);
   const payment = invitation ? null : paymentLinkField(audience.recipients, lang);
@@ -321,7 +337,7 @@ async function withMessages(
   const trial = event ? compose(whole, addressees, fields.map(publicLink), signature) : merged;
   const isValid = read?.ok === true;
   // A draft's author is asked about the values that have gone missing since.
-  const gaps = isValid || state.draft ? merged.gaps : [];
+  const gaps = isValid || state.origin ? merged.gaps : [];
   const ownAddress = await ownAddressOf(visit);
   return {
     ...state,

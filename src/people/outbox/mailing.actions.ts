@@ -1,20 +1,25 @@
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
+import { authorOf } from '#journal/record.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { Tx } from '#kit/db/database.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
 import { inBatches } from '#kit/formats/csv-stream.ts';
+import { plainMail } from '#kit/formats/mail-markdown.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { Gate } from '#kit/http/route.ts';
 import type { Audience as ListAudience } from '#kit/lists/routes.ts';
+import { listedKinds } from '../waiting-mail/listed.queries.ts';
 import { addBulkMessages, addMessages } from '../writes.ts';
 import type { BulkOrigin } from './bulk.rules.ts';
 import type { InvitedEvent } from './invitation.rules.ts';
+import { keptText } from './kept-text.rules.ts';
 import { type mailingRefusals, mailingWords } from './mailing.messages.ts';
 import {
   isReminder,
+  listedKindsOf,
   type Mailing,
   type MailingObstacle,
   recipientsMax,
@@ -22,6 +27,7 @@ import {
 } from './mailing.rules.ts';
 import type { DoubtfulLink } from './mailings/checks.rules.ts';
 import type { WrittenMailing } from './mailings/rules.ts';
+import { sharedTexts } from './mailings/shared-text.rules.ts';
 import { draftObstacle, type OpenDraft, storeMailing } from './mailings/writes.ts';
 import { type Composed, type MergedMessage, samplesOf } from './merge.rules.ts';
 
@@ -157,16 +163,28 @@ const batchSize = 250;
 async function queueMessages(
   tx: Tx,
   ctx: Ctx,
-  { audience, recordMailing, merged, bulk, event, reminderChoice }: MailingRequest,
+  request: MailingRequest,
   mailingId: string,
   at: Date,
 ): Promise<number> {
-  const { recipients, back } = audience;
+  const { audience, merged, bulk, event, reminderChoice, listPath } = request;
+  const { recipients } = audience;
   const reminds = !event && isReminder(recipients, reminderChoice);
   // Greetings to somebody who owes dues must still leave once they have paid.
   const isAboutRows = reminds || (!event && recipients.every((one) => one.about && !one.owesDues));
-  const queued: { email: string; ranks: readonly number[]; messageId: string }[] = [];
+  const { passages, shorten } = sharedTexts(
+    merged.outlines.flatMap(({ body, format }) => [body, keptText(plainMail(body, format), false)]),
+  );
+  const reader = { db: readOnly(tx), data: ctx.data, now: ctx.now };
+  const queued: Queued[] = [];
   for (const batch of inBatches(merged.messages, batchSize)) {
+    const addresses = batch.map((one) => one.recipient);
+    const listed = await listedKinds(
+      reader,
+      authorOf(tx)?.mandateId ?? null,
+      addresses,
+      listedKindsOf(listPath),
+    );
     const messages = batch.map(({ recipient, subject, body, lang, format, ranks, textRank }) => ({
       format,
       mailingId,
@@ -177,6 +195,8 @@ async function queueMessages(
       body: body(),
       lang,
       about: isAboutRows ? ranks.flatMap((rank) => recipients[rank]?.about ?? []) : event?.about,
+      shorten,
+      listedAs: listed.get(recipient),
       keepsText: bulk !== null,
       at,
     }));
@@ -188,12 +208,30 @@ async function queueMessages(
           );
     for (const [{ recipient: email, ranks }, messageId] of added) queued.push({ email, ranks, messageId });
   }
+  await sql`update people.mailing set shared_texts = ${passages}::text[] where id = ${mailingId}`.execute(tx);
   // With statistics that expect an empty queue, each message would be found by sorting all the others.
   if (queued.length > batchSize)
-    await sql`analyze (skip_locked) people.outbox_message (state, paused, bulk, mailing_id, next_attempt_at)`.execute(
+    await sql`analyze (skip_locked) people.outbox_message (state, paused, priority, mailing_id, next_attempt_at)`.execute(
       tx,
     );
-  if (!bulk) return queued.length;
+  if (bulk) await recordQueued(tx, ctx, request, queued, reminds);
+  return queued.length;
+}
+
+interface Queued {
+  readonly email: string;
+  readonly ranks: readonly number[];
+  readonly messageId: string;
+}
+
+/** In the history of each organisation, and among the event's guests. */
+async function recordQueued(
+  tx: Tx,
+  ctx: Ctx,
+  { audience: { recipients, back }, recordMailing, event }: MailingRequest,
+  queued: readonly Queued[],
+  reminds: boolean,
+): Promise<void> {
   const aboutActors = queued.flatMap(({ ranks, messageId }) => {
     const actorIds = new Set(ranks.flatMap((rank) => recipients[rank]?.actorId ?? []));
     return [...actorIds].map((actorId) => ({ actorId, messageId }));
@@ -215,7 +253,6 @@ async function queueMessages(
       };
     }),
   );
-  return queued.length;
 }
 
 /** Sends the author what the first recipient of each version would get. Answers the address that it goes to. */

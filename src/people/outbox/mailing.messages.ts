@@ -130,6 +130,10 @@ export const mailingRefusals = {
     en: 'This site does not send email. Write from your own mailbox, or ask your host to add a mail server.',
   },
   NONE_SELECTED: listWords.noneSelected,
+  SELECTION_GONE: {
+    fr: 'Les destinataires avaient été choisis par une étiquette, une colonne ou une liste qui n’existe plus. Sélectionnez-les de nouveau dans la liste, choisissez « Écrire à la sélection », puis reprenez le brouillon.',
+    en: 'The recipients were chosen by a tag, a column or a list that no longer exists. Select them again in the list, choose “Email selection”, then continue the draft.',
+  },
   NO_GROUP: {
     fr: 'Cochez au moins un groupe de destinataires.',
     en: 'Tick at least one group of recipients.',

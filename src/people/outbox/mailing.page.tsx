@@ -38,9 +38,24 @@ import {
 } from './mailing-state.page.ts';
 import { linksSeenOf, unseenLinks } from './mailings/checks.rules.ts';
 import { writingWords } from './mailings/messages.ts';
-import { DraftNotice, LinksNotice, sendingTime } from './mailings/notices.component.tsx';
-import { readSendingSeconds } from './mailings/pace.queries.ts';
-import { type Hold, mailingPath, queryWith, repeatedWithinMs, withoutDraft } from './mailings/rules.ts';
+import {
+  DraftLinks,
+  DraftNotice,
+  HoldNotice,
+  LinksNotice,
+  ObstacleNotice,
+  sendingTime,
+} from './mailings/notices.component.tsx';
+import { type Pace, readPace } from './mailings/pace.queries.ts';
+import { unsentMailings } from './mailings/queries.ts';
+import {
+  type Hold,
+  mailingPath,
+  queryWith,
+  repeatedWithinMs,
+  type StoredMailing,
+  withoutDraft,
+} from './mailings/rules.ts';
 import { type Composed, draftOf, typedMessage, unknownFields } from './merge.rules.ts';
 import { PauseNotice } from './pause.component.tsx';
 import {
@@ -61,15 +76,20 @@ interface Seen {
   readonly version: string;
 }
 
-interface PageState extends MailingState, Seen {
+interface ReadState extends MailingState, Seen {
   /** A mailing that some of these recipients got lately under the same subject. */
   readonly recent: RecentMailing | null;
   readonly skipsRepeats?: boolean;
-  readonly sendingSeconds: number;
+}
+
+interface PageState extends ReadState {
+  readonly pace: Pace;
+  /** Those that could be continued with this selection. */
+  readonly drafts: readonly StoredMailing[];
 }
 
 /** The month's news leaves out those who got it, unless the sender ticks a box. */
-async function withoutRepeats(visit: Visit, state: PageState): Promise<PageState> {
+async function withoutRepeats(visit: Visit, state: ReadState): Promise<ReadState> {
   const { recent, mailing, values } = state;
   if (!recent || !startsFromNews(state)) return state;
   const offered = { ...state, options: { ...state.options, offersRepeat: true } };
@@ -103,9 +123,10 @@ async function readPage(visit: Visit, list: MailedList, sources: MailingSources)
     recentSeen: await hiddenField(visit, 'recentSeen'),
     linksSeen: await hiddenField(visit, 'linksSeen'),
     version: await hiddenField(visit, 'version'),
-    sendingSeconds: 0,
   });
-  return { ...state, sendingSeconds: await readSendingSeconds(visit.ctx, state.merged.messages.length) };
+  const { ctx, viewer, path } = visit;
+  const drafts = viewer.acting && !state.origin ? await unsentMailings(ctx, viewer.acting, path) : [];
+  return { ...state, drafts, pace: await readPace(ctx, state.merged.messages.length) };
 }
 
 function RecentNotice({ lang, recent }: { lang: Lang; recent: RecentMailing }): VNode {
@@ -160,7 +181,6 @@ function requestOf(
     recentSeen,
     linksSeen,
   };
-  const isForLater = values.act === 'draft' || values.when === 'later';
   const open = draft && { id: draft.id, version: Number(state.version) };
   return {
     audience,
@@ -168,7 +188,7 @@ function requestOf(
     listPath: list.path,
     written: {
       path,
-      query: withoutDraft(isForLater ? queryWith(state.query, audience.kept.parameters) : state.query),
+      query: withoutDraft(queryWith(state.query, audience.kept.parameters)),
       listTitle: audience.listTitle,
       lang,
       subject,
@@ -254,14 +274,14 @@ export async function sendDueDraft(
 }
 
 function NewsNotice({ lang, state }: { lang: Lang; state: MailingState }): VNode | null {
-  if (!startsFromNews(state) || state.isValid || state.draft) return null;
+  if (!startsFromNews(state) || state.isValid || state.origin) return null;
   return <Notice kind="info" text={templateWords[state.news ? 'newsHint' : 'noNews'][lang]} />;
 }
 
 /** What is said above the form. A script draws the parts that have `data-mail-part` again while the mail is written. */
 function Notices({ visit, state }: { visit: Visit; state: PageState }): VNode {
   const { lang } = visit;
-  const { draft, version, recent, invitation, mailing } = state;
+  const { draft, origin, version, recent, invitation, mailing } = state;
   const isTested = state.values.act === 'test' && !hasRefusedForm(visit);
   return (
     <>
@@ -275,11 +295,18 @@ function Notices({ visit, state }: { visit: Visit; state: PageState }): VNode {
           isOutdated={visit.request.method === 'POST' && version !== String(draft.version)}
         />
       )}
+      {origin && <HoldNotice lang={lang} mailing={origin} />}
+      {origin && visit.request.method === 'GET' && (
+        <ObstacleNotice visit={visit} mailing={origin} obstacle={state.obstacle} />
+      )}
+      {origin && invitation && state.obstacle === 'NO_EVENT' && (
+        <EventChoice visit={visit} query={state.query} events={invitation.offered} />
+      )}
       <div id="mail-warnings" class="stack" data-mail-part="" aria-live="polite">
         {mailing.reached.length + mailing.missed.length > 0 && (
           <p>
             <strong>{writingWords.total[lang](mailing.addresses.length, mailing.missed.length)}</strong>{' '}
-            {sendingTime(visit, state.sendingSeconds, state.trial.messages.length)}
+            {sendingTime(visit, state.pace, state.trial.messages.length)}
           </p>
         )}
         {recent && <RecentNotice lang={lang} recent={recent} />}
@@ -299,17 +326,18 @@ function mailingPage(
   state: PageState,
   deletion: DeclaredForm<Templates>,
 ): WithValues<ActPage, DraftValues> {
-  const { audience, mailing, obstacle, templates, invitation, query, draft, trial } = state;
+  const { audience, mailing, obstacle, templates, invitation, query, draft, origin, trial } = state;
   const { lang } = visit;
   const w = inLang(mailingWords, lang);
-  const isPosted = visit.request.method === 'POST';
+  // A text that exists is always shown.
+  const isBlank = visit.request.method !== 'POST' && !origin;
   const heading = {
     title: listWords[invitation ? 'invite' : 'write'][lang],
     crumbs: [{ path: audience.back, label: audience.listTitle }],
   };
-  if (!isPosted && invitation && obstacle === 'NO_EVENT')
+  if (isBlank && invitation && obstacle === 'NO_EVENT')
     return { ...heading, instead: <EventChoice visit={visit} query={query} events={invitation.offered} /> };
-  const closed = !isPosted && obstacle ? mailingRefusals[obstacle][lang] : null;
+  const closed = isBlank && obstacle ? mailingRefusals[obstacle][lang] : null;
   const recipients = obstacle !== 'TOO_MANY' && <Recipients lang={lang} mailing={mailing} />;
   const { open } = templates;
   return {
@@ -319,9 +347,10 @@ function mailingPage(
       <>
         <Notices visit={visit} state={state} />
         {closed && recipients}
-        {!closed && !draft && state.options.gaps.length === 0 && (
+        {!closed && !origin && state.options.gaps.length === 0 && (
           <TemplateLinks visit={visit} {...templates} hasNews={state.news !== null} />
         )}
+        {!closed && isBlank && <DraftLinks visit={visit} query={query} drafts={state.drafts} />}
         {!closed && <NewsNotice lang={lang} state={state} />}
       </>
     ),
@@ -343,7 +372,7 @@ function mailingPage(
     },
     values: state.values,
     // Turbo shows the answer to a form only if it is a redirection or an error, and a preview is neither.
-    data: { turbo: 'false', mailing: '' },
+    data: { turbo: 'false', mailing: '', 'send-now': w.send, 'send-later': writingWords.schedule[lang] },
     // Enter presses the first one, which sends nothing.
     button: [
       { label: w.preview, kind: 'secondary', name: 'act', value: 'preview' },

@@ -84,6 +84,7 @@ export type MailingObstacle =
   | 'NO_EVENT'
   | 'NO_MAIL_SERVER'
   | 'NONE_SELECTED'
+  | 'SELECTION_GONE'
   | 'NO_GROUP'
   | 'NO_ADDRESS'
   | 'TOO_MANY';
@@ -113,4 +114,11 @@ export function isReminder(recipients: readonly Recipient[], isChosen: boolean):
 
 export function withoutSettled(recipients: readonly Recipient[], excluded: string): Recipient[] {
   return recipients.map((one) => (one.owesDues || one.excluded ? one : { ...one, excluded }));
+}
+
+/** The kinds of record through which this list finds an address. */
+export function listedKindsOf(listPath: string): string[] {
+  if (!listPath.startsWith('/territoire/')) return ['account'];
+  if (listPath.startsWith('/territoire/evenements/')) return ['registrant'];
+  return ['contact', 'member', ...(listPath === '/territoire/personnes' ? ['subscriber'] : [])];
 }

@@ -9,6 +9,7 @@ import { withoutLiteralMarks } from '#kit/formats/plain-text.ts';
 import type { MergeField, Recipient } from '#kit/lists/list.ts';
 import { greetedWithoutName, shownFirstName, withoutName } from '../core/first-name.rules.ts';
 import type { Addressee } from './mailing.rules.ts';
+import { anyValue } from './mailings/shared-text.rules.ts';
 
 export interface Draft {
   /** The language of `main`. */
@@ -313,7 +314,10 @@ export function merge(draft: Draft, addressees: readonly Addressee[], fields: re
   };
 }
 
-export type Composed = Merged & Pick<Draft, 'missing'>;
+export interface Composed extends Merged, Pick<Draft, 'missing'> {
+  /** Each version's text, with `anyValue` for every value. */
+  readonly outlines: readonly { readonly body: string; readonly format: MailFormat }[];
+}
 
 /** Each recipient's message, with its signature. */
 export function compose(
@@ -323,11 +327,14 @@ export function compose(
   signatures: Said,
 ): Composed {
   const { messages, gaps } = merge(draft, addressees, fields);
-  const signed = messages.map((one) => ({
-    ...one,
-    body: () => `${one.body()}\n\n-- \n${signatures[one.lang]}`,
-  }));
-  return { messages: signed, gaps, missing: draft.missing };
+  const sign = (body: string, lang: Lang): string => `${body}\n\n-- \n${signatures[lang]}`;
+  const signed = messages.map((one) => ({ ...one, body: () => sign(one.body(), one.lang) }));
+  const outlines = samplesOf(messages).map(({ isOther, lang, format }) => {
+    const version = versionOf((isOther && draft.other) || draft.main, lang, fields);
+    const values = new Map(version.used.map((field) => [field, anyValue]));
+    return { body: sign(filledBody(version, values), lang), format };
+  });
+  return { messages: signed, gaps, outlines, missing: draft.missing };
 }
 
 /** The first message of each version: what a preview shows and a test sends. */

@@ -157,6 +157,14 @@ export const failureWords: Readonly<Record<Failure, Said>> = {
     fr: 'Non envoyé : cette adresse ne reçoit plus les envois groupés.',
     en: 'Not sent: this address no longer receives mailings.',
   },
+  unlisted: {
+    fr: 'Non envoyé : cette adresse a été retirée de la liste.',
+    en: 'Not sent: this address was taken off the list.',
+  },
+  mention: {
+    fr: 'Non envoyé : le message citait une personne dont les données ont été effacées.',
+    en: 'Not sent: the message named a person whose data was erased.',
+  },
   stale: {
     fr: 'Ce message a attendu plus d’un jour un serveur de courriel. Il ne partira que si vous le renvoyez.',
     en: 'This message waited more than a day for a mail server. It will only leave if you resend it.',

@@ -24,11 +24,12 @@ import { causesQuestion } from './causes.component.ts';
 import { discardOwnMessage, readdressOwnMessage, resendOwnMessages } from './failures.actions.ts';
 import {
   type Cause,
-  countOwnMail,
+  countUnsent,
   type FailedMessage,
   findPause,
   listCauses,
   listUnsent,
+  remindsAuthor,
   sentUnder,
 } from './failures.queries.ts';
 import { failureWords, mailWords, ownMailWords, readdressRefusals, resendRefusals } from './messages.ts';
@@ -53,8 +54,7 @@ const showOwnMail: Screen = async (visit) => {
     {
       head: shared.cause,
       text: true,
-      cell: (one) =>
-        failureWords[one.state === 'sending' ? 'unconfirmed' : (one.failure ?? 'temporary')][lang],
+      cell: (one) => failureWords[one.failure][lang],
     },
   ];
   const held = await heldMailNotice(ctx);
@@ -192,7 +192,7 @@ export const ownMailWorkspace: WorkspaceSource = {
   tools: () => [],
   tasks: async (ctx, { acting }) => {
     if (!acting) return [];
-    const counts = await countOwnMail(ctx, sentUnder([acting]));
+    const counts = await countUnsent(ctx, remindsAuthor([acting], ctx.now()));
     return (['delayed', 'failed'] as const)
       .filter((kind) => counts[kind] > 0)
       .map((kind) => ({

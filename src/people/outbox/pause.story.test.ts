@@ -50,7 +50,8 @@ for (const [failure, stage, answer] of [
       assert.ok(own.includes(mailWords.delayedCaption.en(3, 3)) && !own.includes(mailWords.toResend.en), own);
       assert.match(own, /@exemple\.invalid.*Réunion de lundi/s);
       const tasks = (await author.get('/mon-espace')).text;
-      assert.ok(tasks.includes(mailWords.delayedTask.fr(3)) && !tasks.includes(mailWords.task.fr(3)));
+      // The author's line has them, so the administrator's does not.
+      assert.ok(!tasks.includes(mailWords.delayedTask.fr(3)) && !tasks.includes(mailWords.task.fr(3)));
       for (const path of ['/connexion', '/connexion/envoi'])
         (await world.visitor().get(path)).shows(mailWords.signInPaused);
       const other = await world.enter('mandate/territory-lead');

@@ -1,4 +1,4 @@
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import type { Lang } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -9,6 +9,9 @@ import { wasDropped } from '../waiting-mail/rules.ts';
 import type { MailAttachment } from './attachment.rules.ts';
 import { type Failure, interruptedBefore } from './delivery.rules.ts';
 import type { OutboxTables } from './tables.ts';
+
+/** SQL: a message's text with its mailing's shared passages. Empty once it or one of them is erased. */
+export const wholeBody: RawBuilder<string> = sql`coalesce(people.whole_text(body, mailing_id), '')`;
 
 export interface OutboxMessage {
   readonly id: string;
@@ -24,7 +27,8 @@ export async function listMessages(ctx: Pick<Ctx, 'db'>, limit: number): Promise
   const rows = await ctx.db
     .withTables<OutboxTables>()
     .selectFrom('people.outbox_message')
-    .select(['id', 'recipient', 'subject', 'body', 'format', 'attachment', 'created_at as createdAt'])
+    .select(['id', 'recipient', 'subject', 'format', 'attachment', 'created_at as createdAt'])
+    .select(wholeBody.as('body'))
     .where('confidential', '=', false)
     .where('attempts', '=', 0)
     .where('failure', 'is', null)

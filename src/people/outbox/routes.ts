@@ -37,7 +37,7 @@ export function mailingRoutes(routes: readonly Route[], sources: MailingSources)
     ...lists.flatMap((list) => form(mailPath(list.path), list.writers, mailingForm(list, sources))),
     at('GET', mailingsPath, readers, showMailings),
     ...listRoutes(mailingsPath, { readers, load: mailingList }),
-    ...form(`${mailingsPath}/:id`, readers, mailingScreens(sources.news)),
+    ...form(`${mailingsPath}/:id`, readers, mailingScreens(sources.news, lists)),
     ...form(`${mailingsPath}/:id/abandon`, readers, confirmedStep('stop')),
     ...form(`${mailingsPath}/:id/suppression`, readers, confirmedStep('delete')),
   ];

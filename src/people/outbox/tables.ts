@@ -9,6 +9,10 @@ export type OutboxTables = {
     failure: Failure | null;
     erased_at: Date | null;
     bulk: boolean;
+    priority: number;
+    mandate_id: string | null;
+    listed_as: string[] | null;
+    quota: string | null;
     about: MailAbout[] | null;
     format: MailFormat | null;
     kept_text: string | null;

@@ -51,9 +51,13 @@ export async function readPersonalData(
     if (exported === 'withheld') continue;
     const from = sql`from ${sql.table(table)} as record where ${refersTo(reference, keys)}`;
     if (exported === 'rows' || (exported === 'own_rows' && reader === 'self')) {
+      const whole =
+        table === 'people.outbox_message'
+          ? sql`jsonb_build_object('kept_text', people.whole_text(kept_text, mailing_id))`
+          : sql`'{}'`;
       const { rows } = await sql<{
         row: Row;
-      }>`select to_jsonb(record) as row ${from} order by record::text`.execute(ctx.db);
+      }>`select to_jsonb(record) || ${whole} as row ${from} order by record::text`.execute(ctx.db);
       records.push({
         kind,
         table,

@@ -20,6 +20,15 @@ export const privacyWords = {
     fr: 'Les courriels en attente qui sont adressés à la personne ou qui la nomment : ils sont annulés et ne partiront pas',
     en: 'Waiting e-mails that are addressed to the person or name them: they are cancelled and will not be sent',
   },
+  mailings: { fr: 'Envois qui citent cette personne', en: 'Mailings that name this person' },
+  mailingStopped: {
+    fr: 'Cet envoi sera interrompu. Son équipe pourra le corriger et l’envoyer aux destinataires restants.',
+    en: 'This mailing will be cut short. Its team can correct it and send it to the remaining recipients.',
+  },
+  draftShortened: {
+    fr: 'Ce brouillon perdra les lignes qui la citent, et ne partira pas sans relecture.',
+    en: 'This draft will lose the lines that name them, and will not leave until somebody reviews it.',
+  },
   askErasure: {
     fr: 'Pour faire effacer votre compte (RGPD, art. 17), écrivez à l’éditeur du site :',
     en: 'To have your account erased (GDPR art. 17), write to the site’s owner:',

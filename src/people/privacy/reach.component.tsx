@@ -1,7 +1,9 @@
 import type { VNode } from 'preact';
 import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
 import type { SignedDocument } from '#kit/context/declaration-shape.ts';
+import { formatInstant } from '#kit/dates/instant.ts';
 import { Notice } from '#kit/ui/notice.tsx';
+import { isUnsent, type StoredMailing } from '../outbox/mailings/rules.ts';
 import { privacyWords } from './messages.ts';
 
 interface ReachProps {
@@ -55,6 +57,33 @@ export function ErasedDocuments({
       <ul>
         {theirs.map(({ id, description }) => (
           <li key={id}>{description[lang]}</li>
+        ))}
+      </ul>
+    </Notice>
+  );
+}
+
+/** Only a territory's subjects are shown: another's could tell which application is meant. */
+export function NamingMailings({
+  lang,
+  mailings,
+}: {
+  lang: Lang;
+  mailings: readonly StoredMailing[];
+}): VNode | null {
+  const w = inLang(privacyWords, lang);
+  if (mailings.length === 0) return null;
+  return (
+    <Notice kind="warning" title={w.mailings}>
+      <ul>
+        {mailings.map((one) => (
+          <li key={one.id}>
+            {[one.path.startsWith('/territoire/') && one.subject, formatInstant(one.savedAt, lang)]
+              .filter(Boolean)
+              .join(', ')}
+            {'. '}
+            {isUnsent(one) ? w.draftShortened : w.mailingStopped}
+          </li>
         ))}
       </ul>
     </Notice>

@@ -25,11 +25,12 @@ import { erasePerson, exportPerson, whyNotErasable } from './actions.ts';
 import { readErasedPerson } from './erased-person.queries.ts';
 import { personalDataFile } from './export.page.tsx';
 import { moduleNames } from './kinds.messages.ts';
+import { unfinishedMailingsNaming } from './mail.queries.ts';
 import { countMentions, type MentionCount } from './mentions.queries.ts';
 import { eraseRefusals, privacyWords, retentionWords } from './messages.ts';
 import { ErasureNotice, RetentionNotice } from './notice.component.tsx';
 import { privacyPermissions } from './permissions.ts';
-import { ErasedDocuments, OtherAddresses } from './reach.component.tsx';
+import { ErasedDocuments, NamingMailings, OtherAddresses } from './reach.component.tsx';
 import { setRetention } from './retention.actions.ts';
 import { findRetention } from './retention.queries.ts';
 import { retentionDaysMax, retentionDaysMin } from './retention.rules.ts';
@@ -231,10 +232,12 @@ export const eraseForm: ActScreens = actScreens({
       documents,
       departure: await departureNotice(visit, mandates),
       grounds: subject.name === null ? [] : await groundsForName(ctx, subject.personId),
+      mailings:
+        !obstacle && visit.request.method === 'GET' ? await unfinishedMailingsNaming(ctx, person) : [],
       mentions: searches ? await countMentions(ctx, subject) : [],
     };
   },
-  page: ({ lang }, { subject, obstacle, addresses, documents, departure, grounds, mentions }) => {
+  page: ({ lang }, { subject, obstacle, addresses, documents, departure, grounds, mentions, mailings }) => {
     const w = inLang(privacyWords, lang);
     return {
       kicker: [nameOf(subject, lang), subject.email].filter(Boolean).join(', '),
@@ -247,6 +250,7 @@ export const eraseForm: ActScreens = actScreens({
           {departure}
           <ErasedDocuments lang={lang} documents={documents} />
           <OtherAddresses lang={lang} {...addresses} searchPath={base} />
+          <NamingMailings lang={lang} mailings={mailings} />
           <Mentions lang={lang} mentions={mentions} />
           <ErasureNotice lang={lang} grounds={grounds} />
         </>

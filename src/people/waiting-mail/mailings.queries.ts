@@ -2,7 +2,7 @@ import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 
-/** SQL: what the messages of one mailing share. A survey's, and those of earlier releases, have only their subject. */
+/** SQL: what the messages of one mailing share. A survey's have only their subject. */
 export const mailingKey = sql<string>`coalesce(mailing_id::text, md5(subject))`;
 
 /** SQL condition: this person wrote the message to a selection, and it waits. A notice that an action owes to somebody cannot be stopped. */

@@ -58,16 +58,17 @@ export async function readSentMail(
     select at, nullif(subject, '') as subject, array_remove(array_agg(distinct recipient), '') as recipients,
       mandate_id as "mandateId", list, view, is_reminder as "isReminder",
       bool_and(state = 'given_up') as "hasFailed",
-      coalesce(jsonb_agg(distinct jsonb_build_object('recipient', recipient, 'at', coalesce(sent_at, at), 'text', kept_text,
+      coalesce(jsonb_agg(distinct jsonb_build_object('recipient', recipient, 'at', coalesce(sent_at, at), 'text', people.whole_text(kept_text, mailing_id),
+       
         'state', case state when 'sent' then 'sent' when 'given_up' then 'failed' else 'waiting' end))
         filter (where recipient <> ''), '[]') as copies
     from (
-      select s.at, m.subject, m.recipient, m.state, m.sent_at, m.kept_text, s.mandate_id, s.list, s.is_reminder,
+      select s.at, m.subject, m.recipient, m.state, m.sent_at, m.kept_text, m.mailing_id, s.mandate_id, s.list, s.is_reminder,
         (select name_fr from register.saved_view where id = s.view_id) as view
       from register.sent_mail as s join people.outbox_message as m on m.id = s.message_id
       where s.actor_id = any(${ids}::uuid[])
       union all
-      select m.created_at, m.subject, m.recipient, m.state, m.sent_at, m.kept_text, m.mandate_id, null, false, null
+      select m.created_at, m.subject, m.recipient, m.state, m.sent_at, m.kept_text, m.mailing_id, m.mandate_id, null, false, null
       from people.outbox_message as m
       where m.erased_at is null and lower(m.recipient) = any(${withFormerAddresses(addresses, territoryOf(ctx))})
         and not exists (select from register.sent_mail where message_id = m.id)

@@ -38,7 +38,7 @@ const mailShownMax = 50;
 /** The team's own mail, as in a company's history. Other mail could tell that the address is an expert's or an applicant's. */
 export async function readPersonMail(ctx: Reader, email: string): Promise<PersonMail[]> {
   const { rows } = await sql<PersonMail>`
-    select subject, recipient, coalesce(sent_at, created_at) as at, kept_text as text,
+    select subject, recipient, coalesce(sent_at, created_at) as at, people.whole_text(kept_text, mailing_id) as text,
       case state when 'sent' then 'sent' when 'given_up' then 'failed' else 'waiting' end as state
     from people.outbox_message as m where erased_at is null and lower(recipient) = any(${withFormerAddresses([email], territoryOf(ctx))})
       and (office_role = 'territory_lead' and organisation_id = ${territoryOf(ctx)} or (bulk or kept_text is not null)

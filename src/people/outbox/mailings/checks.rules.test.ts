@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { foreignTags, linksTo } from './checks.rules.ts';
-import { mailingAllowance, sendingSeconds } from './pace.rules.ts';
+import { lastPriority, quotaShown, sendingSeconds, withQuota } from './pace.rules.ts';
+import { priorities } from './priority.rules.ts';
 
 test('other tools’ merge tags are found, also as an editor escapes them', () => {
   for (const tag of [
@@ -52,5 +53,19 @@ test('mailings use nine tenths of the host’s limits, and wait behind the earli
   assert.equal(sendingSeconds(900, { perDay: 1000 }, idle), 36);
   assert.equal(sendingSeconds(900, { perDay: 1000 }, { ...idle, waiting: 1 }), 86_400);
   assert.equal(sendingSeconds(20_000, { perHour: 1000, perDay: 100_000 }, idle), 22 * 3600);
-  assert.equal(mailingAllowance({ perHour: 100, perDay: 1000 }, { perHour: 10, perDay: 895 }), 5);
+  assert.deepEqual(
+    [899, 900, 950].map((perDay) => lastPriority({ perHour: 100, perDay: 1000 }, { perHour: 10, perDay })),
+    [priorities.bulk, priorities.single, priorities.link],
+  );
+});
+
+test('a refusal shows a limit if it names its period or lasts, until the host declares another', () => {
+  const shown = (answer: string, minutes: number, perHour = 200) =>
+    quotaShown(answer, { perHour, perDay: 500 }, minutes * 60_000, undefined);
+  const daily = { period: 'perDay', count: 500, declared: null } as const;
+  assert.deepEqual([shown('550 5.4.5 Daily limit', 0), shown('Quota exceeded', 120)], [daily, daily]);
+  assert.deepEqual(shown('Quota exceeded', 16), { period: 'perHour', count: 200, declared: null });
+  assert.deepEqual([shown('Too fast', 1), shown('Hourly limit', 1, 3)], [null, null]);
+  assert.deepEqual(withQuota({ perHour: 50 }, daily), { perHour: 50, perDay: 500 });
+  assert.deepEqual(withQuota({ perDay: 2000 }, daily), { perDay: 2000 });
 });

@@ -39,7 +39,6 @@ export async function mailingList(visit: Visit): Promise<List<CountedMailing>> {
       exportName: historyWords[key],
       type: 'number',
       value: (row) => (isUnsent(row) ? null : row[key]),
-      exportOnly: key === 'dropped',
     }),
   );
   return {

@@ -8,8 +8,8 @@ export const historyWords = {
   title: { fr: 'Envois', en: 'Mailings' },
   all: { fr: 'Tous les envois', en: 'All mailings' },
   lead: {
-    fr: 'Les courriels écrits à une sélection, depuis toutes vos listes. Ni les ouvertures ni les clics ne sont suivis.',
-    en: 'The emails written to a selection, from all your lists. Opens and clicks are not tracked.',
+    fr: 'Les courriels écrits à une sélection, depuis toutes vos listes. Totem ne suit ni les ouvertures ni les clics, mais votre service d’envoi peut le faire.',
+    en: 'The emails written to a selection, from all your lists. Totem tracks neither opens nor clicks, though your mail provider may.',
   },
   count: {
     fr: (count: number) => counted(count, 'fr', 'envoi'),
@@ -38,8 +38,8 @@ export const historyWords = {
   unknown: { fr: 'non connu', en: 'not known' },
   results: { fr: 'Résultats', en: 'Results' },
   resultsNote: {
-    fr: 'Un courriel est envoyé quand le serveur de courriel l’a accepté. Il est annulé si l’envoi est abandonné, si la personne refuse entre-temps ou s’il n’a plus lieu d’être.',
-    en: 'An email is sent once the mail server has accepted it. It is cancelled if the mailing is abandoned, if the person refuses in the meantime or if it no longer applies.',
+    fr: 'Un courriel est envoyé quand le serveur de courriel l’a accepté. Il est annulé si l’envoi est abandonné, si la personne refuse ou quitte la liste entre-temps, ou s’il n’a plus lieu d’être.',
+    en: 'An email is sent once the mail server has accepted it. It is cancelled if the mailing is abandoned, if the person refuses or leaves the list in the meantime, or if it no longer applies.',
   },
   progress: { fr: 'Avancement', en: 'Progress' },
   otherVersion: { fr: 'Version dans l’autre langue', en: 'Version in the other language' },
@@ -51,6 +51,16 @@ export const historyWords = {
     en: 'The recipients are read when it leaves, so a refusal received by then is respected.',
   },
   failures: { fr: 'Adresses en échec', en: 'Failed addresses' },
+  recipients: { fr: 'Destinataires', en: 'Recipients' },
+  outcome: { fr: 'Résultat', en: 'Result' },
+  wasSent: { fr: 'Envoyé.', en: 'Sent.' },
+  cutShort: {
+    fr: 'Des courriels de cet envoi ne sont pas partis',
+    en: 'Some emails of this mailing did not leave',
+  },
+  sendRest: { fr: 'Envoyer aux destinataires restants', en: 'Send to the remaining recipients' },
+  reuse: { fr: 'Réutiliser le texte', en: 'Reuse the text' },
+  lostLines: { fr: 'Ce texte est incomplet', en: 'This text is incomplete' },
   correct: { fr: 'Corriger une adresse', en: 'Correct an address' },
   edit: { fr: 'Reprendre le brouillon', en: 'Continue the draft' },
   change: { fr: 'Modifier l’envoi', en: 'Edit the mailing' },
@@ -92,6 +102,7 @@ export const stateNames: Readonly<Record<ShownState, Said>> = {
   sending: { fr: 'En cours', en: 'Sending' },
   paused: { fr: 'Suspendu', en: 'Paused' },
   stopped: { fr: 'Abandonné', en: 'Abandoned' },
+  interrupted: { fr: 'Interrompu', en: 'Cut short' },
   sent: { fr: 'Envoyé', en: 'Sent' },
   failed: { fr: 'En échec', en: 'Failed' },
 };
@@ -155,12 +166,22 @@ export const writingWords = {
   later: { fr: 'Plus tard', en: 'Later' },
   day: { fr: 'Jour du départ', en: 'Day of sending' },
   hour: { fr: 'Heure du départ', en: 'Time of sending' },
+  schedule: { fr: 'Programmer l’envoi', en: 'Schedule the mailing' },
+  drafts: {
+    fr: 'Reprendre un brouillon avec ces destinataires',
+    en: 'Continue a draft with these recipients',
+  },
+  chooseAgain: { fr: 'Choisir les destinataires dans la liste', en: 'Choose the recipients in the list' },
+  putOff: {
+    fr: 'Le serveur de courriel n’a pas accepté le dernier message. Totem réessaiera, mais la durée de l’envoi n’est pas connue.',
+    en: 'The mail server did not take the last message. Totem will try again, but cannot tell how long sending will take.',
+  },
   saveDraft: { fr: 'Enregistrer le brouillon', en: 'Save the draft' },
   isScheduled: {
     fr: (when: string) =>
-      `Cet envoi est programmé pour le ${when}. «\u00a0Envoyer\u00a0» le remplace\u00a0; l’enregistrer comme brouillon annule sa programmation.`,
+      `Cet envoi est programmé pour le ${when}. Ce formulaire le remplace\u00a0; l’enregistrer comme brouillon annule sa programmation.`,
     en: (when: string) =>
-      `This mailing is scheduled for ${when}. “Send” replaces it; saving it as a draft cancels its schedule.`,
+      `This mailing is scheduled for ${when}. This form replaces it; saving it as a draft cancels its schedule.`,
   },
   theirVersion: {
     fr: (name: string, when: string) => `Version enregistrée par ${name} le ${when}`,
@@ -190,8 +211,8 @@ export const writingWords = {
     en: (count: string) => `${count} emails a day`,
   },
   limits: {
-    fr: (limits: string) => `Limite de l’hébergeur\u00a0: ${limits}.`,
-    en: (limits: string) => `The host’s limit: ${limits}.`,
+    fr: (limits: string) => `Limite du serveur de courriel\u00a0: ${limits}.`,
+    en: (limits: string) => `The mail server’s limit: ${limits}.`,
   },
   noLimit: {
     fr: 'L’hébergeur n’a pas indiqué de limite d’envoi. Si le serveur de courriel en a une, ce sera plus long.',

@@ -4,10 +4,13 @@ import { formatInstant } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
-import { mailingWords } from '../mailing.messages.ts';
+import { mailingRefusals, mailingWords } from '../mailing.messages.ts';
+import type { MailingObstacle } from '../mailing.rules.ts';
 import type { DoubtfulLink } from './checks.rules.ts';
 import { historyWords, holdWords, linkWords, writingWords } from './messages.ts';
-import type { StoredMailing } from './rules.ts';
+import type { Pace } from './pace.queries.ts';
+import { draftPath, listPathOf, type StoredMailing } from './rules.ts';
+import { mailingTitle } from './state.component.tsx';
 
 export function LinksNotice({ lang, links }: { lang: Lang; links: readonly DoubtfulLink[] }): VNode | null {
   if (links.length === 0) return null;
@@ -27,12 +30,57 @@ export function LinksNotice({ lang, links }: { lang: Lang; links: readonly Doubt
 
 export function HoldNotice({
   lang,
-  mailing: { hold },
+  mailing: { hold, content },
 }: {
   lang: Lang;
   mailing: StoredMailing;
+}): VNode {
+  const lost = content?.hasLostLines && hold !== 'erasure';
+  return (
+    <>
+      {hold && <Notice kind="warning" title={historyWords.heldTitle[lang]} text={holdWords[hold][lang]} />}
+      {lost && <Notice kind="warning" title={historyWords.lostLines[lang]} text={holdWords.erasure[lang]} />}
+    </>
+  );
+}
+
+/** Why this mailing cannot be sent as it is, with the way to other recipients. */
+export function ObstacleNotice(props: {
+  visit: Visit;
+  mailing: StoredMailing;
+  obstacle: MailingObstacle | null;
 }): VNode | null {
-  return hold && <Notice kind="warning" title={historyWords.heldTitle[lang]} text={holdWords[hold][lang]} />;
+  const { visit, mailing, obstacle } = props;
+  if (!obstacle) return null;
+  return (
+    <Notice kind="warning" text={mailingRefusals[obstacle][visit.lang]}>
+      <p>
+        <a href={visit.href(listPathOf(mailing))}>{writingWords.chooseAgain[visit.lang]}</a>
+      </p>
+    </Notice>
+  );
+}
+
+/** Each link opens a draft with the selection in `query`. */
+export function DraftLinks(props: {
+  visit: Visit;
+  query: string;
+  drafts: readonly StoredMailing[];
+}): VNode | null {
+  const { visit, query, drafts } = props;
+  if (drafts.length === 0) return null;
+  return (
+    <nav class="mail-templates" aria-labelledby="drafts">
+      <h2 id="drafts">{writingWords.drafts[visit.lang]}</h2>
+      <ul>
+        {drafts.map((one) => (
+          <li key={one.id}>
+            <a href={visit.href(draftPath({ ...one, query }))}>{mailingTitle(one, visit.lang)}</a>
+          </li>
+        ))}
+      </ul>
+    </nav>
+  );
 }
 
 /** Above the form of a draft. `isOutdated`: a colleague has saved it since the form was opened, so their texts are shown. */
@@ -62,7 +110,7 @@ export function DraftNotice({
     );
   if (draft.state === 'scheduled' && sendAt)
     return <Notice kind="info" text={w.isScheduled(formatInstant(sendAt, lang))} />;
-  return <HoldNotice lang={lang} mailing={draft} />;
+  return null;
 }
 
 function duration(seconds: number, lang: Lang): string {
@@ -75,11 +123,13 @@ function duration(seconds: number, lang: Lang): string {
 const fewMessages = 100;
 
 /** How long `count` messages take to leave, and under which limits. */
-export function sendingTime({ ctx, lang, site }: Visit, seconds: number, count: number): string {
+export function sendingTime({ lang, site }: Visit, pace: Pace, count: number): string {
   if (site.mail !== 'smtp' || count === 0) return '';
   const w = inLang(writingWords, lang);
+  const { seconds } = pace;
+  if (seconds === null) return w.putOff;
   const limits = (['perHour', 'perDay'] as const).flatMap((period) => {
-    const limit = ctx.hosting?.mailLimits?.[period];
+    const limit = pace.limits[period];
     return limit ? w[period](limit.toLocaleString(lang)) : [];
   });
   const why = limits.length > 0 ? w.limits(limits.join(', ')) : w.noLimit;

@@ -1,4 +1,4 @@
-// Draws a mailing's preview, its recipients and its warnings again after a pause in the typing.
+// Draws a mailing's preview, its recipients and its warnings again after a pause in the typing, and names its button.
 
 const pauseMs = 900;
 let timer: ReturnType<typeof setTimeout> | undefined;
@@ -18,7 +18,18 @@ async function refresh(form: HTMLFormElement): Promise<void> {
   }
 }
 
+/** Without scripts the label stays, since it could not follow the choice. */
+function nameButton(): void {
+  const form = document.querySelector<HTMLFormElement>('form[data-mailing]');
+  const button = form?.querySelector('button[type=submit]:not([name], [data-kind])');
+  if (!form || !button) return;
+  button.textContent =
+    form.dataset[new FormData(form).get('when') === 'later' ? 'sendLater' : 'sendNow'] ?? '';
+}
+
 export function startMailPreview(): void {
+  nameButton();
+  for (const event of ['change', 'turbo:load']) document.addEventListener(event, nameButton);
   document.addEventListener('input', ({ target }) => {
     const form = target instanceof Element && target.closest<HTMLFormElement>('form[data-mailing]');
     if (!form) return;

@@ -2,7 +2,8 @@ import { type RawBuilder, sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Mandate } from '#kit/context/viewer.ts';
-import { interruptedBefore } from '../delivery.rules.ts';
+import { dropReasons } from '../../waiting-mail/rules.ts';
+import { type Failure, interruptedBefore } from '../delivery.rules.ts';
 import { isDelayed } from '../failures.queries.ts';
 import type { CountedMailing, StoredMailing } from './rules.ts';
 
@@ -23,18 +24,39 @@ function readableBy(mandates: readonly Mandate[]): RawBuilder<boolean> {
   return sql`(${sql.join([sql`false`, ...each], sql` or `)})`;
 }
 
-async function readMailings({ db }: Pick<Ctx, 'db'>, which: RawBuilder<unknown>): Promise<StoredMailing[]> {
-  const { rows } = await sql<StoredMailing>`
-    select ${columns}, m.content from ${mailings} where ${which} order by m.send_at, m.id`.execute(db);
+export interface MailingWithPassages extends StoredMailing {
+  readonly sharedTexts: readonly (string | null)[] | null;
+}
+
+async function readMailings(
+  { db }: Pick<Ctx, 'db'>,
+  which: RawBuilder<unknown>,
+): Promise<MailingWithPassages[]> {
+  const { rows } = await sql<MailingWithPassages>`
+    select ${columns}, m.content, m.shared_texts as "sharedTexts" from ${mailings} where ${which} order by m.send_at, m.id`.execute(
+    db,
+  );
   return rows;
 }
 
-export function everyMailing(ctx: Pick<Ctx, 'db'>): Promise<StoredMailing[]> {
+export function everyMailing(ctx: Pick<Ctx, 'db'>): Promise<MailingWithPassages[]> {
   return readMailings(ctx, sql`true`);
 }
 
 export function heldMailings(ctx: Pick<Ctx, 'db'>, mandate: Mandate): Promise<StoredMailing[]> {
   return readMailings(ctx, sql`m.state = 'held' and ${readableBy([mandate])}`);
+}
+
+/** Those that have not left, and were written from the form at this path. */
+export function unsentMailings(
+  ctx: Pick<Ctx, 'db'>,
+  mandate: Mandate,
+  path: string,
+): Promise<StoredMailing[]> {
+  return readMailings(
+    ctx,
+    sql`m.state not in ('queued', 'paused') and m.path = ${path} and ${readableBy([mandate])}`,
+  );
 }
 
 export function dueMailings(ctx: Reader): Promise<StoredMailing[]> {
@@ -62,6 +84,34 @@ export async function hasMailings({ db }: Pick<Ctx, 'db'>, mandate: Mandate): Pr
   );
 }
 
+/** SQL: which of a mailing's counts a message is in. */
+function outcomeAt(now: Date): RawBuilder<string> {
+  return sql`case when state in ('sent', 'waiting') then state
+    when state = 'sending' then case when next_attempt_at < ${interruptedBefore(now)} then 'failed' else 'waiting' end
+    when failure is null or failure = any(${dropReasons}::text[]) then 'dropped' else 'failed' end`;
+}
+
+interface Outcome {
+  readonly recipient: string;
+  readonly outcome: 'sent' | 'waiting' | 'failed' | 'dropped';
+  readonly failure: Failure | null;
+}
+
+/** Of each message of those of these mailings that the mandate may read, unless its recipient was erased. Cancelled ones come first. */
+export async function listOutcomes(
+  ctx: Reader,
+  mandate: Mandate | null,
+  ids: readonly string[],
+): Promise<Outcome[]> {
+  if (!mandate || ids.length === 0) return [];
+  const { rows } = await sql<Outcome>`
+    select lower(recipient) as recipient, ${outcomeAt(ctx.now())} as outcome, failure from people.outbox_message
+    where recipient <> '' and mailing_id in (
+      select m.id from ${mailings} where m.id = any(${ids.filter(isId)}::uuid[]) and ${readableBy([mandate])})
+    order by outcome, recipient`.execute(ctx.db);
+  return rows;
+}
+
 async function readCounted(
   ctx: Reader,
   which: RawBuilder<unknown>,
@@ -72,12 +122,8 @@ async function readCounted(
       select count(*) filter (where outcome = 'sent')::int as sent, count(*) filter (where outcome = 'waiting')::int as waiting,
         count(*) filter (where outcome = 'failed')::int as failed, count(*) filter (where outcome = 'dropped')::int as dropped,
         case when m.list_title is not null then count(*) filter (where unsubscribed)::int end as unsubscribed,
-        bool_or(failure = 'stopped') is true as "wasStopped"
-      from (select unsubscribed, failure, case
-          when state in ('sent', 'waiting') then state
-          when state = 'sending' then case when next_attempt_at < ${interruptedBefore(ctx.now())} then 'failed' else 'waiting' end
-          when failure is null or failure in ('outdated', 'stopped', 'refused') then 'dropped'
-          else 'failed' end as outcome
+        coalesce(array_agg(distinct failure) filter (where failure = any(${dropReasons}::text[])), '{}') as reasons
+      from (select unsubscribed, failure, ${outcomeAt(ctx.now())} as outcome
         from people.outbox_message where mailing_id = m.id) as message) as counts
     where ${which} order by m.state in ('queued', 'paused'), coalesce(m.send_at, m.saved_at) desc, m.id desc`.execute(
     ctx.db,

@@ -1,6 +1,5 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { scopeKindOfMandate } from '#kit/context/scope.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { loneAddresses, withCardMarks } from '#kit/formats/mail-cards.ts';
 import { byField } from '#kit/forms/declare-form.tsx';
@@ -10,6 +9,7 @@ import type { ActScreens } from '#kit/http/route-line.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { mailingsPath, ownMailPath } from '#kit/lists/list.ts';
 import { listWords } from '#kit/lists/messages.ts';
+import type { MailedList } from '#kit/lists/routes.ts';
 import { Unknown } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -19,7 +19,6 @@ import { Card } from '#kit/ui/record/card.tsx';
 import { FigureRow } from '#kit/ui/record/figure-row.tsx';
 import { ProgressBar } from '#kit/ui/record/parts-bar.tsx';
 import { PropertyList } from '#kit/ui/record/properties.tsx';
-import { findScope } from '../../core/organisations.queries.ts';
 import { heldMailNotice } from '../../waiting-mail/held.queries.ts';
 import { WithAddress } from '../address.component.tsx';
 import { findPause, listFailedMessages } from '../failures.queries.ts';
@@ -31,12 +30,21 @@ import { failureWords, mailWords, ownMailWords } from '../messages.ts';
 import { readableAddresses } from '../own-mail.page.tsx';
 import { PauseNotice } from '../pause.component.tsx';
 import type { NewsSource } from '../templates.rules.ts';
+import { inScopeOf, isSelectionGone } from './audience.page.ts';
 import { linksTo } from './checks.rules.ts';
 import { groupNames, historyWords } from './messages.ts';
-import { HoldNotice, LinksNotice, sendingTime } from './notices.component.tsx';
-import { readSendingSeconds } from './pace.queries.ts';
-import { givenUpIn, ofMailing } from './queries.ts';
-import { type CountedMailing, draftPath, isUnsent, mailingPath, shownState, storedDraft } from './rules.ts';
+import { HoldNotice, LinksNotice, ObstacleNotice, sendingTime } from './notices.component.tsx';
+import { readPace } from './pace.queries.ts';
+import { givenUpIn, listOutcomes, ofMailing } from './queries.ts';
+import {
+  type CountedMailing,
+  copyPath,
+  draftPath,
+  isUnsent,
+  mailingPath,
+  shownState,
+  storedDraft,
+} from './rules.ts';
 import { mailingTitle, StateBadge } from './state.component.tsx';
 import { loadMailing, pauseForm, readCauses, resumeForm, retryForm, unscheduleForm } from './steps.page.ts';
 
@@ -54,9 +62,12 @@ function actionsOf(visit: Visit, mailing: CountedMailing): PageAction[] {
       state !== 'draft' && <unscheduleForm.Form visit={visit} thing={mailing} />,
       { path: `${path}/suppression`, label: w.delete, destroys: true },
     ];
+  const hasRest = mailing.content && mailing.reasons.some((one) => one === 'stopped' || one === 'mention');
   return [
     state === 'sending' && <pauseForm.Form visit={visit} thing={mailing} />,
     state === 'paused' && <resumeForm.Form visit={visit} thing={mailing} />,
+    hasRest && { path: copyPath(mailing, true), label: w.sendRest, main: true },
+    mailing.content && { path: copyPath(mailing, false), label: w.reuse },
     mailing.waiting > 0 && { path: `${path}/abandon`, label: w.stop, destroys: true },
   ];
 }
@@ -74,12 +85,20 @@ async function results(visit: Visit, mailing: CountedMailing): Promise<VNode> {
   ] as const;
   const total = sent + waiting + failed + dropped;
   const held = waiting > 0 && (await heldMailNotice(ctx));
-  const time =
-    shownState(mailing) === 'sending' && sendingTime(visit, await readSendingSeconds(ctx, 0), waiting);
+  const time = shownState(mailing) === 'sending' && sendingTime(visit, await readPace(ctx, 0), waiting);
   return (
     <>
       {held && <Notice kind="warning" title={held[lang]} text={frameWords.mailHeldDetail[lang]} />}
       <PauseNotice lang={lang} pause={await findPause(ctx, ofMailing(id))} />
+      {mailing.reasons.length > 0 && (
+        <Notice kind="info" title={w.cutShort}>
+          <ul>
+            {mailing.reasons.map((reason) => (
+              <li key={reason}>{failureWords[reason][lang]}</li>
+            ))}
+          </ul>
+        </Notice>
+      )}
       <FigureRow
         label={w.results}
         figures={keys.map((key) => ({
@@ -128,12 +147,40 @@ async function failures(visit: Visit, { id, mandateId }: CountedMailing): Promis
           {
             head: mailWords.cause[lang],
             text: true,
-            cell: ({ state, failure }) =>
-              failureWords[state === 'sending' ? 'unconfirmed' : (failure ?? 'temporary')][lang],
+            cell: ({ failure }) => failureWords[failure][lang],
           },
         ]}
       />
       {retried.causes.length > 0 && <retryForm.Form visit={visit} thing={retried} />}
+    </Card>
+  );
+}
+
+/** Who got it and who did not, once nothing waits. The failed addresses have their own card. */
+async function recipients(visit: Visit, { id, path }: CountedMailing): Promise<VNode | null> {
+  const { ctx, lang, viewer } = visit;
+  const w = inLang(historyWords, lang);
+  const rows = (await listOutcomes(ctx, viewer.acting, [id])).filter((one) => one.outcome !== 'failed');
+  if (rows.length === 0) return null;
+  const readable = path.startsWith('/territoire/') ? null : await readableAddresses(visit);
+  const shown = (address: string): string =>
+    readable?.has(address) === false ? ownMailWords.hidden[lang] : address;
+  return (
+    <Card id="recipients" title={w.recipients}>
+      <PagedTable
+        visit={visit}
+        id="destinataires"
+        caption={mailWords.count[lang](rows.length)}
+        rows={rows}
+        columns={[
+          { head: mailWords.recipient[lang], cell: (one) => <WithAddress text={shown(one.recipient)} /> },
+          {
+            head: w.outcome,
+            text: true,
+            cell: ({ failure }) => (failure ? failureWords[failure][lang] : w.wasSent),
+          },
+        ]}
+      />
     </Card>
   );
 }
@@ -152,9 +199,7 @@ async function texts(visit: Visit, mailing: CountedMailing, news: NewsSource): P
   const draft = linkingTo(site.publicUrl, stored);
   const versions = draft.other ? [draft.main, draft.other] : [draft.main];
   const whole = versions.map((one) => one.body).join('\n');
-  const isTeam = viewer.acting && scopeKindOfMandate(viewer.acting) === 'territory';
-  const territory = isTeam ? await findScope(ctx, 'territory', viewer.acting.organisationId) : null;
-  const own = territory ? { ...visit, ctx: { ...ctx, territory } } : visit;
+  const own = { ...visit, ctx: await inScopeOf(ctx, viewer.acting) };
   const cards = await news.cards(own, loneAddresses(whole));
   const willLeave = isUnsent(mailing) || mailing.waiting > 0;
   const links = willLeave ? await news.doubtfulLinks(own, linksTo(site.publicUrl, whole)) : [];
@@ -197,10 +242,11 @@ function Details({ visit: { lang }, mailing }: { visit: Visit; mailing: CountedM
 }
 
 /** /envois/:id */
-export function mailingScreens(news: NewsSource): ActScreens {
+export function mailingScreens(news: NewsSource, lists: readonly MailedList[]): ActScreens {
   const show: Screen = async (visit) => {
     const { lang } = visit;
     const mailing = await loadMailing(visit);
+    const isGone = isUnsent(mailing) && (await isSelectionGone(visit, lists, mailing));
     const queued = /^[1-9]\d{0,4}$/.exec(visit.url.searchParams.get('envoyes') ?? '');
     return page(visit, {
       title: mailingTitle(mailing, lang),
@@ -211,9 +257,11 @@ export function mailingScreens(news: NewsSource): ActScreens {
       body: (
         <>
           <HoldNotice lang={lang} mailing={mailing} />
+          {isGone && <ObstacleNotice visit={visit} mailing={mailing} obstacle="SELECTION_GONE" />}
           {!isUnsent(mailing) && (await results(visit, mailing))}
           {mailing.failed > 0 && (await failures(visit, mailing))}
           {await texts(visit, mailing, news)}
+          {mailing.waiting === 0 && (await recipients(visit, mailing))}
         </>
       ),
       side: <Details visit={visit} mailing={mailing} />,

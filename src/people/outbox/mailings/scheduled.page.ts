@@ -1,17 +1,16 @@
 // A scheduled mailing is read again as its author would open it, so that its audience and its links are those of the moment.
+
 import type { Lang } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { scopeKindOfMandate } from '#kit/context/scope.ts';
 import type { Mandate, Viewer } from '#kit/context/viewer.ts';
 import { admits } from '#kit/http/route.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { mailPath } from '#kit/lists/list.ts';
 import type { MailedList } from '#kit/lists/routes.ts';
-import { findScope } from '../../core/organisations.queries.ts';
 import { sendDueDraft } from '../mailing.page.tsx';
 import type { MailingSources } from '../mailing-state.page.ts';
-import { draftPath, type Hold, routeParameters, type StoredMailing } from './rules.ts';
+import { inScopeOf, listOf } from './audience.page.ts';
+import { draftPath, type Hold, type StoredMailing } from './rules.ts';
 
 export interface ScheduledParts {
   readonly lists: readonly MailedList[];
@@ -28,22 +27,16 @@ export async function sendScheduled(
 ): Promise<Hold | null> {
   const mandates = await mandatesInForce(ctx, mailing.authorId);
   const acting = mandates.find((one) => one.id === mailing.mandateId);
-  const list = lists.find((one) => routeParameters(mailPath(one.path), mailing.path));
+  const { list, params = {} } = listOf(lists, mailing) ?? {};
   if (!list) return 'recipients';
   const viewer = acting && { personId: mailing.authorId, name: mailing.author, acting, mandates: [acting] };
   if (!viewer || !admits(list.writers, viewer)) return 'author';
-  const params = routeParameters(mailPath(list.path), mailing.path) ?? {};
   const visit = visitOf(viewer, mailing.lang, draftPath(mailing), params);
-  const kind = scopeKindOfMandate(acting);
-  const scope = kind && { [kind]: await findScope(ctx, kind, acting.organisationId) };
+  const scoped = await inScopeOf({ ...visit.ctx, areasOff: ctx.areasOff }, acting);
   try {
-    return await sendDueDraft(
-      { ...visit, ctx: { ...visit.ctx, ...scope, areasOff: ctx.areasOff } },
-      list,
-      sources,
-    );
+    return await sendDueDraft({ ...visit, ctx: scoped }, list, sources);
   } catch (error) {
-    // Its list or one of its filters is gone.
+    // The list refuses its author.
     if (error instanceof Stop) return 'recipients';
     throw error;
   }

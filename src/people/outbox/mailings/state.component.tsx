@@ -10,6 +10,7 @@ export const stateTones: Readonly<Record<ShownState, string | undefined>> = {
   sending: 'todo',
   paused: 'warning',
   stopped: undefined,
+  interrupted: 'error',
   sent: 'success',
   failed: 'error',
 };

@@ -11,7 +11,7 @@ import type { OfferedGroup } from './fields.component.ts';
 import { type StoredMailing, storedDraft } from './rules.ts';
 
 interface Start {
-  readonly draft: StoredMailing | null;
+  readonly origin: StoredMailing | null;
   readonly news: Omit<Draft, 'missing'> | null;
   readonly template: MessageTemplate | null;
   readonly event: InvitedEvent | null;
@@ -32,13 +32,13 @@ const thanks = {
 } as const;
 
 export function startingValues({ ctx, lang, url }: Visit, start: Start): DraftValues {
-  const { draft, news, template, event, groups, skippedGroups } = start;
+  const { origin, news, template, event, groups, skippedGroups } = start;
   const ready = url.searchParams.get(templateParameter) === thanksTemplate ? thanks[lang] : event?.text;
   const blank = { lang, main: ready ?? { subject: '', body: '' }, other: null };
-  const { missing = '', closed, paymentLink = true, repeats = false } = draft?.content ?? {};
-  const sendAt = draft?.sendAt && draft.sendAt > ctx.now() ? draft.sendAt : null;
+  const { missing = '', closed, paymentLink = true, repeats = false } = origin?.content ?? {};
+  const sendAt = origin?.sendAt && origin.sendAt > ctx.now() ? origin.sendAt : null;
   return {
-    ...typedMessage((draft && storedDraft(draft)) ?? news ?? template ?? blank, lang),
+    ...typedMessage((origin && storedDraft(origin)) ?? news ?? template ?? blank, lang),
     missing,
     closed: closed || 'skip',
     paymentLink,

@@ -1,7 +1,9 @@
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import { authorOf } from '#journal/record.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { dropMessages } from '../../waiting-mail/writes.ts';
 import { isUnsent, type StoredMailing, type StoredState, type WrittenMailing } from './rules.ts';
+import { passageMark } from './shared-text.rules.ts';
 
 /** The draft that a form continues. */
 export interface OpenDraft {
@@ -55,21 +57,33 @@ export async function storeErasedMailing(
     where id = ${id}`.execute(tx);
 }
 
+/** Cancels those of these messages that could still leave, because they name somebody who is erased. */
+export async function dropMentioning(tx: Tx, which: RawBuilder<unknown>): Promise<void> {
+  await dropMessages(tx, sql`body <> '' and ${which}`, 'mention');
+}
+
+/** The texts that are kept of its messages cannot be read without the passage, and those that wait are cancelled. */
+export async function eraseSharedText(tx: Tx, id: string, index: number): Promise<void> {
+  await sql`update people.mailing set shared_texts[${index + 1}::int] = null where id = ${id}`.execute(tx);
+  await dropMentioning(tx, sql`mailing_id = ${id} and strpos(body, ${passageMark(index)}) > 0`);
+}
+
 /** A mailing that went to these addresses and to nobody else was written for their owner, so it loses its words. */
 export async function eraseMailingsOnlyTo(tx: Tx, addresses: readonly string[]): Promise<void> {
-  await sql`update people.mailing set subject = '', query = '', content = null, version = version + 1
-    where id in (
-      select mailing_id from people.outbox_message where mailing_id is not null and erased_at is null
-      group by mailing_id having bool_and(lower(recipient) = any(${addresses}::text[]))
-    )`.execute(tx);
+  await sql`update people.mailing set subject = '', query = '', content = null, shared_texts = null, version = version + 1
+    where id in (select mailing_id from people.outbox_message where erased_at is null and lower(recipient) = any(${addresses}::text[]))
+      and (select id from people.outbox_message
+        where mailing_id = mailing.id and erased_at is null and lower(recipient) <> all(${addresses}::text[]) limit 1) is null`.execute(
+    tx,
+  );
 }
 
 /** A mailing that has left keeps its date and its counts. A draft that nobody saved since is deleted. */
 export async function eraseMailingsBefore(tx: Tx, before: Date): Promise<void> {
   await sql`delete from people.mailing
     where state in ('draft', 'held') and greatest(saved_at, send_at) < ${before}`.execute(tx);
-  await sql`update people.mailing set subject = '', query = '', content = null
-    where state in ('queued', 'paused') and send_at < ${before} and (subject <> '' or content is not null)`.execute(
+  await sql`update people.mailing set subject = '', query = '', content = null, shared_texts = null
+    where state in ('queued', 'paused') and send_at < ${before} and (subject <> '' or content is not null or shared_texts is not null)`.execute(
     tx,
   );
 }
