@@ -116,4 +116,6 @@ export const conflictTests: Readonly<Record<string, string>> = {
 };
 
 /** By route and name, the hidden fields that carry an answer of the person, with what the post does without it: never more published, paid or mailed. */
-export const hiddenAnswers: Readonly<Record<string, string>> = {};
+export const hiddenAnswers: Readonly<Record<string, string>> = {
+  '/acteurs/imports/:id/application difference': 'imports nothing, and makes the preview again',
+};
