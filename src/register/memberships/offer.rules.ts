@@ -53,10 +53,13 @@ export function balanceText(row: Balance, lang: Lang): string | null {
   }[lang];
 }
 
+export function statusText({ paid, partPaidCents }: Balance, lang: Lang): string {
+  return memberWords[paid ? 'paid' : partPaidCents ? 'partPaid' : 'unpaid'][lang];
+}
+
 /** « Start-up · 300 € · Payée en partie · déjà reçu : 100 €, reste à payer : 200 € » */
 export function standingText(row: Balance & Price, lang: Lang): string {
-  const status = memberWords[row.paid ? 'paid' : row.partPaidCents ? 'partPaid' : 'unpaid'][lang];
-  return [priceText(row, lang), status, balanceText(row, lang)].filter(Boolean).join(' · ');
+  return [priceText(row, lang), statusText(row, lang), balanceText(row, lang)].filter(Boolean).join(' · ');
 }
 
 export function priceText({ category, duesCents }: Price, lang: Lang): string {

@@ -35,7 +35,7 @@ function statement({ name, territory }: ListedCompany, row: Membership): string 
 function facts({ name, sirens: [siren] }: ListedCompany, row: Membership): PdfFact[] {
   const { year, category, duesCents, receivedCents } = row;
   const [due, surplus] = [receivedCents === null ? null : amountDue(row), surplusOf(row)];
-  const received = paymentLines(row).some(isRefund) ? 'Montant reçu, remboursements déduits' : 'Montant reçu';
+  const received = paymentLines(row).some(isRefund) ? 'Montant net reçu' : 'Montant reçu';
   const values = {
     Adhérent: name,
     SIREN: siren,

@@ -7,6 +7,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { readCompanySettings } from '../companies/settings.queries.ts';
 import { type CompanySettings, companySettingsPath, duesSettingsPath } from '../companies/settings.rules.ts';
 import { memberWords } from '../memberships/messages.ts';
+import { amountMax } from '../memberships/payments/limits.rules.ts';
 import { actingOf } from '../table/change.actions.ts';
 import { saveCompanySettings } from './settings.actions.ts';
 import { companySettingsWords as w } from './settings.messages.ts';
@@ -29,7 +30,7 @@ const duesFields = {
       w.rate,
       {
         category: ask.text(memberWords.category, { max: 100 }),
-        cents: ask.amount(memberWords.dues, { min: 0 }).map(String, (digits) => BigInt(digits)),
+        cents: ask.amount(memberWords.dues, { min: 0, max: Number(amountMax) }).map(String, (digits) => BigInt(digits)),
       },
       { more: w.addRate, most: 8 },
     )

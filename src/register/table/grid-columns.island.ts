@@ -30,6 +30,13 @@ export function usualWidth({ id, head, isMultiple, isNumber, link }: GridColumn)
   return Math.max(forCells, Math.min(260, head.length * 7 + 56));
 }
 
+/** Whether each name has its row's summary under it. It is settled when the grid is made, as the rows' height is. */
+export function showsSummaries({ rows }: Sheet['page']): boolean {
+  return openedOnPhone && rows.some((row) => row.summary !== undefined);
+}
+
+const openedOnPhone = innerWidth < 640;
+
 export function columnDefinition(column: GridColumn, context: CellContext): ColDef<SheetRow, string> {
   const { id, choices } = column;
   const { sheet, words } = context;
@@ -39,7 +46,7 @@ export function columnDefinition(column: GridColumn, context: CellContext): ColD
   return {
     colId: id,
     headerName: headText(column, words),
-    minWidth: 64,
+    minWidth: isName && showsSummaries(sheet.page) ? 232 : 64,
     ...(isName && { cellAriaRole: 'rowheader', lockPosition: 'left' }),
     // On a phone, a pinned name would leave no room for the other columns.
     pinned: isName && innerWidth >= 768 && 'left',
@@ -126,6 +133,8 @@ function cellContent(row: SheetRow, column: GridColumn, { words, panelAddress }:
     content.append(padlock(words.teamOnly));
   if (id === 'name' && row.saved?.closure)
     content.append(' ', element('span', { className: 'tag' }, row.saved.closure));
+  if (id === 'name' && openedOnPhone && row.saved?.summary)
+    content.append(element('small', { className: 'grid-summary' }, row.saved.summary));
   if (row.saved?.confidential?.includes(id)) content.prepend(padlock(words.confidential));
   if (id === 'name' && row.saved)
     content.append(cellLink(panelAddress(row.saved.key), fill(words.open, { name: text }), 'panel'));

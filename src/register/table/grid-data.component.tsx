@@ -47,6 +47,7 @@ export interface GridSource<Row extends StoredActor> {
   /** The row as `saveCells` finds it. */
   edited(row: Row): StoredActor;
   shownAs?(row: Row): GridRow['shownAs'];
+  summary?(row: Row): string;
   find(key: string): Promise<Row | undefined>;
 }
 
@@ -160,6 +161,7 @@ function sourceRow<Row extends StoredActor>(
     ...rowWith(visit, source.edited(row), fields),
     key: source.list.key(row),
     ...(shownAs && { shownAs }),
+    ...(source.summary && { summary: source.summary(row) }),
   };
 }
 

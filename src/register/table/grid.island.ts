@@ -22,6 +22,7 @@ import { setSelection } from '#kit/lists/selection.island.ts';
 import { button, element } from './element.island.ts';
 import { faultList } from './faults.island.ts';
 import type { GridAnswer, GridPage } from './grid.rules.ts';
+import { showsSummaries } from './grid-columns.island.ts';
 import { GridHeadings } from './grid-headings.island.ts';
 import { fill, type GridWords } from './grid-words.rules.ts';
 import { Jumps } from './navigation/jumps.island.ts';
@@ -167,7 +168,8 @@ class ActorGrid {
       ...this.#headings.definitions(tableWidths(root, page)),
     ];
     this.#place();
-    const api = createGrid(this.#box, { ...settings, ...this.#events(), columnDefs }, { modules });
+    const height = showsSummaries(page) ? { rowHeight: 48 } : {};
+    const api = createGrid(this.#box, { ...settings, ...height, ...this.#events(), columnDefs }, { modules });
     api.setGridAriaProperty('label', words.label);
     api.setGridAriaProperty('description', words.keys);
     api.setGridAriaProperty('multiselectable', 'true');

@@ -53,6 +53,8 @@ export interface GridRow {
   readonly confidential?: readonly string[];
   /** By column, the words shown in place of a choice. The cell keeps its text for editing and copying. */
   readonly shownAs?: Readonly<Record<string, Readonly<Record<string, string>>>>;
+  /** Shown under the name on a phone, where the other columns are out of view. */
+  readonly summary?: string;
   /** Says that it has closed or was archived. */
   readonly closure?: string;
   /** The only columns that can be edited, for a member outside the directory. */

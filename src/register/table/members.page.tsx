@@ -39,7 +39,7 @@ import {
   yearPath,
 } from '../memberships/list.page.tsx';
 import { memberWords } from '../memberships/messages.ts';
-import { standingText } from '../memberships/offer.rules.ts';
+import { standingText, statusText } from '../memberships/offer.rules.ts';
 import { exportedLines } from '../memberships/payments/lines.rules.ts';
 import { readMemberships } from '../memberships/queries.ts';
 import {
@@ -241,6 +241,10 @@ export async function memberTable(visit: Visit): Promise<MemberTable> {
       rank,
       values: { ...values, exercice: String(own), organisation, nom: name },
     }),
+    summary: (row) =>
+      [row.duesCents !== null && formatAmount(row.duesCents, lang), statusText(row, lang)]
+        .filter(Boolean)
+        .join(' · '),
     shownAs: (row) => paymentShownAs(row, lang),
     find: async (key) => rows.find((row) => row.id === key),
   };

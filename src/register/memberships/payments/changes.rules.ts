@@ -110,14 +110,14 @@ export function markedUnpaid<Row extends Held>(row: Row): Row {
 }
 
 /**
- * Brings back the payment that `markedUnpaid` removed, with its details, where it is still what is left to pay. An undo also brings
- * back a larger one.
+ * Brings back the payment that an earlier tick recorded, with its details. One that had its own amount, such as a cheque that was
+ * refused, only comes back with an undo.
  */
 export function markedPaidAgain<Row extends Held>(row: Row, isUndo: boolean): Row {
   if (row.paid) return row;
   const rest = restAfter(row, countedPayments(row));
   const fits = ({ isBalance, cents }: DuesPayment): boolean =>
-    isBalance || cents === rest || (isUndo && rest !== null && (cents ?? 0n) > rest);
+    isBalance || (isUndo && rest !== null && (cents ?? 0n) >= rest);
   const removed = row.payments.findLast((one) => one.isRemoved && fits(one));
   if (!removed) return markedPaid(row);
   return withChanged(row, removed, { isRemoved: false, cents: removed.isBalance ? rest : removed.cents });
