@@ -64,7 +64,10 @@ test('a receipt that an earlier release replaced is known to be cancelled', asyn
   await restore(source, snapshot);
   const connection = await source.acquire();
   // As after a merge: the second membership's new receipt replaces its own and the first one's.
-  const notes = [2, 1].map((number) => ({ kind: 'note', text: `Ce reçu annule et remplace le reçu n° ${number}.` }));
+  const notes = [2, 1].map((number) => ({
+    kind: 'note',
+    text: `Ce reçu annule et remplace le reçu n° ${number}.`,
+  }));
   await connection
     .exec(`set session_replication_role = replica;
       insert into register.dues_receipt (id, territory_id, number, membership_id, actor_id, year, cents, document, at)
@@ -76,7 +79,10 @@ test('a receipt that an earlier release replaced is known to be cancelled', asyn
   const world = worldOn(source, { example: true, sandbox: false });
   const { membership_id: first } = await storedRow(world, 'register.dues_receipt', { number: 1 });
   assert.deepEqual(
-    await sqlOn(world, `select replaces, to_jsonb(also_for) as others from register.dues_receipt where replaces <> '[]'`),
+    await sqlOn(
+      world,
+      `select replaces, to_jsonb(also_for) as others from register.dues_receipt where replaces <> '[]'`,
+    ),
     [{ replaces: [2, 1], others: [first] }],
   );
   const page = await (await world.enter('mandate/territory-lead')).get(`${membersPath}/${first}`);

@@ -22,6 +22,7 @@ import { isUntold } from './announcements.queries.ts';
 import { aboutDues } from './mail-topics.queries.ts';
 import { cancellationMail, memberMail } from './member-mail.rules.ts';
 import { paymentLines } from './payments/lines.rules.ts';
+import { receiptDocument } from './payments/receipt-document.rules.ts';
 import { findMembership } from './queries.ts';
 import { readReceipts, receiptSeries } from './receipt.queries.ts';
 import {
@@ -34,7 +35,6 @@ import {
   receiptFileName,
   replacedNumbers,
 } from './receipt.rules.ts';
-import { receiptDocument } from './receipt-document.rules.ts';
 import type { Membership } from './rules.ts';
 
 /**

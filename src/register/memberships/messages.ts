@@ -1,5 +1,7 @@
 import { counted } from '#kit/base/grammar.ts';
 import { memberFields } from './fields.rules.ts';
+import { statusWords } from './offer.rules.ts';
+import { limitRefusals } from './payments/limits.rules.ts';
 
 export const memberWords = {
   title: { fr: 'Adhérents', en: 'Members' },
@@ -18,9 +20,7 @@ export const memberWords = {
   dues: memberFields.duesCents.label,
   payment: { fr: 'Paiement', en: 'Payment' },
   isPaid: memberFields.paid.label,
-  paid: { fr: 'Payée', en: 'Paid' },
-  unpaid: { fr: 'Non payée', en: 'Not paid' },
-  partPaid: { fr: 'Payée en partie', en: 'Partly paid' },
+  ...statusWords,
   unlisted: { fr: 'Absente de l’annuaire', en: 'Not in the directory' },
   add: { fr: 'Ajouter une adhésion', en: 'Add a membership' },
   edit: { fr: 'Modifier l’adhésion', en: 'Edit the membership' },
@@ -182,26 +182,7 @@ export const memberRefusals = {
     fr: 'Marquez la cotisation comme payée, ou effacez la date, le moyen et la référence du paiement.',
     en: 'Mark the dues as paid, or clear the payment’s date, method and reference.',
   },
-  DAY_TO_COME: {
-    fr: 'Cette date est dans le futur. Enregistrez le paiement le jour où il est effectué.',
-    en: 'This date is in the future. Record the payment on the day it is made.',
-  },
-  DAY_TOO_OLD: {
-    fr: 'Cette date précède l’adhésion de plus de trois ans. Vérifiez l’année.',
-    en: 'This date is more than three years before the membership. Check the year.',
-  },
-  AMOUNT_ABSURD: {
-    fr: 'Une cotisation ou un paiement ne peut pas dépasser un million d’euros. Vérifiez le montant.',
-    en: 'Dues and payments cannot exceed one million euros. Check the amount.',
-  },
-  REFUND_TOO_LARGE: {
-    fr: 'Les remboursements dépasseraient les paiements reçus. Corrigez ou supprimez le remboursement.',
-    en: 'The refunds would exceed the payments received. Correct or delete the refund.',
-  },
-  REFUND_TOO_EARLY: {
-    fr: 'Un remboursement ne peut pas précéder le premier paiement.',
-    en: 'A refund cannot come before the first payment.',
-  },
+  ...limitRefusals,
   MEMBER_UNNAMED: {
     fr: 'Saisissez une organisation ou le nom d’une personne.',
     en: 'Enter an organisation or a person’s name.',

@@ -3,7 +3,6 @@ import { sha256 } from '#kit/base/ids.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { plainText } from '#kit/base/text.ts';
 import type { CompanySettings, Rate } from '../companies/settings.rules.ts';
-import { memberWords } from './messages.ts';
 import { amountDue, type Balance, type Membership, surplusOf, type Terms } from './rules.ts';
 
 /** Under /mon-entreprise. */
@@ -53,8 +52,14 @@ export function balanceText(row: Balance, lang: Lang): string | null {
   }[lang];
 }
 
+export const statusWords = {
+  paid: { fr: 'Payée', en: 'Paid' },
+  unpaid: { fr: 'Non payée', en: 'Not paid' },
+  partPaid: { fr: 'Payée en partie', en: 'Partly paid' },
+} as const;
+
 export function statusText({ paid, partPaidCents }: Balance, lang: Lang): string {
-  return memberWords[paid ? 'paid' : partPaidCents ? 'partPaid' : 'unpaid'][lang];
+  return statusWords[paid ? 'paid' : partPaidCents ? 'partPaid' : 'unpaid'][lang];
 }
 
 /** « Start-up · 300 € · Payée en partie · déjà reçu : 100 €, reste à payer : 200 € » */

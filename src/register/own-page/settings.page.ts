@@ -30,7 +30,9 @@ const duesFields = {
       w.rate,
       {
         category: ask.text(memberWords.category, { max: 100 }),
-        cents: ask.amount(memberWords.dues, { min: 0, max: Number(amountMax) }).map(String, (digits) => BigInt(digits)),
+        cents: ask
+          .amount(memberWords.dues, { min: 0, max: Number(amountMax) })
+          .map(String, (digits) => BigInt(digits)),
       },
       { more: w.addRate, most: 8 },
     )

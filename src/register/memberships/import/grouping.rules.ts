@@ -10,9 +10,8 @@ import { paymentReader } from '../import-payment.rules.ts';
 import { type RowTerms, termsReader } from '../import-terms.rules.ts';
 import { questions, remarks } from '../import-words.rules.ts';
 import { type RowYear, statesMembership, yearReader } from '../import-years.rules.ts';
-import { memberRefusals } from '../messages.ts';
 import { type Payment, paymentNews } from '../payment.rules.ts';
-import { dayFault, isAbsurd } from '../payments/limits.rules.ts';
+import { dayFault, isAbsurd, limitRefusals } from '../payments/limits.rules.ts';
 import { MemberIndex, type Membership, withoutDuplicates } from '../rules.ts';
 import { describe } from './changes.rules.ts';
 import {
@@ -61,9 +60,9 @@ function withinLimits(
   today: string,
 ): RowTerms | Said {
   if (!('order' in terms) || terms.order !== 'valid') return terms;
-  if ([terms.duesCents, terms.receivedCents].some(isAbsurd)) return memberRefusals.AMOUNT_ABSURD;
+  if ([terms.duesCents, terms.receivedCents].some(isAbsurd)) return limitRefusals.AMOUNT_ABSURD;
   const fault = (terms.paid !== false || terms.isPartPaid) && dayFault(paidOn, year, today);
-  return fault ? memberRefusals[fault] : terms;
+  return fault ? limitRefusals[fault] : terms;
 }
 
 /** The rows of one membership are compared with each other. So many usually mean that the column of names is the wrong one. */

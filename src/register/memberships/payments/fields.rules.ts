@@ -2,7 +2,6 @@ import { declareFields, type ValuesOf } from '#kit/fields/record.ts';
 import { memberFields } from '../fields.rules.ts';
 import { paymentOf } from '../payment.rules.ts';
 import type { DuesPayment } from './balance.rules.ts';
-import { paymentWords } from './messages.ts';
 
 const question = { autocomplete: 'off' };
 const { paidOn, paymentMethod, paymentReference } = memberFields;
@@ -20,8 +19,12 @@ export const paymentFields = declareFields({
 
 export const refundFields: typeof paymentFields = {
   ...paymentFields,
-  cents: { ...paymentFields.cents, label: paymentWords.refunded },
-  paidOn: { ...paymentFields.paidOn, label: paymentWords.refundDay, required: true },
+  cents: { ...paymentFields.cents, label: { fr: 'Montant remboursé', en: 'Amount refunded' } },
+  paidOn: {
+    ...paymentFields.paidOn,
+    label: { fr: 'Date du remboursement', en: 'Refund date' },
+    required: true,
+  },
 };
 
 export type PaymentValues = ValuesOf<typeof paymentFields>;

@@ -11,12 +11,35 @@ const yearsAheadMax = 3;
 /** Stands for dues that are unknown or free when an amount is compared with them. */
 const usualDuesMax: Cents = 1_000_000n;
 
-export type DayFault = 'DAY_TO_COME' | 'DAY_TOO_OLD';
+type DayFault = 'DAY_TO_COME' | 'DAY_TOO_OLD';
 
 export interface MoneyFault {
   readonly field: 'duesCents' | 'cents' | 'paidOn';
   readonly code: DayFault | 'AMOUNT_ABSURD' | 'REFUND_TOO_LARGE' | 'REFUND_TOO_EARLY';
 }
+
+export const limitRefusals = {
+  DAY_TO_COME: {
+    fr: 'Cette date est dans le futur. Enregistrez le paiement le jour où il est effectué.',
+    en: 'This date is in the future. Record the payment on the day it is made.',
+  },
+  DAY_TOO_OLD: {
+    fr: 'Cette date précède l’adhésion de plus de trois ans. Vérifiez l’année.',
+    en: 'This date is more than three years before the membership. Check the year.',
+  },
+  AMOUNT_ABSURD: {
+    fr: 'Une cotisation ou un paiement ne peut pas dépasser un million d’euros. Vérifiez le montant.',
+    en: 'Dues and payments cannot exceed one million euros. Check the amount.',
+  },
+  REFUND_TOO_LARGE: {
+    fr: 'Les remboursements dépasseraient les paiements reçus. Corrigez ou supprimez le remboursement.',
+    en: 'The refunds would exceed the payments received. Correct or delete the refund.',
+  },
+  REFUND_TOO_EARLY: {
+    fr: 'Un remboursement ne peut pas précéder le premier paiement.',
+    en: 'A refund cannot come before the first payment.',
+  },
+} as const;
 
 export function dayFault(day: string | null, year: number, today: string): DayFault | null {
   if (day === null) return null;

@@ -8,8 +8,6 @@ export const paymentWords = {
   editRefund: { fr: 'Corriger le remboursement', en: 'Correct the refund' },
   removeRefund: { fr: 'Supprimer ce remboursement', en: 'Delete this refund' },
   refund: { fr: 'Remboursement', en: 'Refund' },
-  refunded: { fr: 'Montant remboursé', en: 'Amount refunded' },
-  refundDay: { fr: 'Date du remboursement', en: 'Refund date' },
   amount: { fr: 'Montant', en: 'Amount' },
   day: { fr: 'Date', en: 'Date' },
   method: { fr: 'Moyen', en: 'Method' },
@@ -17,27 +15,12 @@ export const paymentWords = {
   change: { fr: 'Corriger ou supprimer', en: 'Correct or delete' },
   action: { fr: 'Action', en: 'Action' },
   unknown: { fr: 'Montant non connu', en: 'Amount not known' },
-  paymentOf: {
-    fr: (amount: string) => `Paiement de ${amount}`,
-    en: (amount: string) => `Payment of ${amount}`,
-  },
-  refundOf: {
-    fr: (amount: string) => `Remboursement de ${amount}`,
-    en: (amount: string) => `Refund of ${amount}`,
-  },
-  unpriced: { fr: 'Paiement d’un montant non connu', en: 'Payment of an unknown amount' },
-  on: { fr: (day: string) => `le ${day}`, en: (day: string) => `on ${day}` },
   removed: { fr: 'Paiements supprimés', en: 'Deleted payments' },
   restore: { fr: 'Rétablir', en: 'Restore' },
   isRight: { fr: 'Ce montant est exact', en: 'This amount is correct' },
   follows: {
     fr: 'Ce paiement a été enregistré en marquant la cotisation comme payée. Tant que vous ne changez pas son montant ici, corriger la cotisation le corrige aussi.',
     en: 'This payment was recorded by marking the dues as paid. Unless you change its amount here, correcting the dues corrects it too.',
-  },
-  alsoCorrects: {
-    fr: (line: string) =>
-      `La cotisation a été marquée comme payée. Changer son montant corrige aussi : ${line}.`,
-    en: (line: string) => `The dues were marked as paid. Changing their amount also corrects this: ${line}.`,
   },
   passedOn: {
     fr: 'Depuis une fusion, cette adhésion fait doublon. Ses paiements comptent pour l’autre.',

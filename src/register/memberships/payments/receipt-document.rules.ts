@@ -3,11 +3,11 @@ import { type Cents, formatAmount } from '#kit/base/money.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
-import type { ListedCompany } from '../companies/company.rules.ts';
-import { isRefund } from './payments/balance.rules.ts';
-import { paymentLines } from './payments/lines.rules.ts';
-import { earnsReceipt } from './receipt.rules.ts';
-import { amountDue, type Membership, surplusOf } from './rules.ts';
+import type { ListedCompany } from '../../companies/company.rules.ts';
+import { earnsReceipt } from '../receipt.rules.ts';
+import { amountDue, type Membership, surplusOf } from '../rules.ts';
+import { isRefund } from './balance.rules.ts';
+import { paymentLines } from './lines.rules.ts';
 
 interface Issue {
   readonly number: number;
