@@ -439,7 +439,7 @@ async function onSite(as: Site): Promise<SeenPage[]> {
       'Adresse web': 'https://example.org/bilan',
     },
   );
-  return [await lead.get(post.path), ownPage, await lead.get(draft.path), source, ...images];
+  return [await lead.get(post.path), ownPage, await lead.get(editor), source, ...images];
 }
 
 async function addImage(writer: Visitor, path: string): Promise<SeenPage> {

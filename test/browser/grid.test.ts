@@ -500,9 +500,8 @@ test('start-ups of Lille or Roubaix that have not paid each get a personal remin
   assert.ok(clicks > 0 && clicks <= 10, `${clicks} clicks`);
 
   const mail = await sql<{ recipient: string; subject: string; body: string }>`
-    select recipient, subject, body from people.outbox_message where subject like 'Cotisation%' order by recipient`.execute(
-    contextOf(app.parts, nobody).db,
-  );
+    select recipient, subject, people.whole_text(body, mailing_id) as body from people.outbox_message
+    where subject like 'Cotisation%' order by recipient`.execute(contextOf(app.parts, nobody).db);
   assert.deepEqual(
     mail.rows.map(({ recipient, subject, body }) => [
       recipient,
@@ -546,6 +545,6 @@ test('members are edited in place, people too, and the totals follow', async () 
   await page.getByRole('button', { name: memberWords.save.fr, exact: true }).click();
   await page.getByRole('button', { name: memberWords.undo.fr, exact: true }).waitFor();
   await page.goto(new URL('/territoire/adherents?q=Fictif', page.url()).href);
-  await cell(page, 5, 'dues_paid').getByText(memberWords.partPaid.fr).waitFor();
+  await cell(page, 0, 'dues_paid').getByText(memberWords.partPaid.fr).waitFor();
   assert.deepEqual(errors, []);
 });

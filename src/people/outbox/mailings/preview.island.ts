@@ -23,8 +23,9 @@ function nameButton(): void {
   const form = document.querySelector<HTMLFormElement>('form[data-mailing]');
   const button = form?.querySelector('button[type=submit]:not([name], [data-kind])');
   if (!form || !button) return;
-  button.textContent =
-    form.dataset[new FormData(form).get('when') === 'later' ? 'sendLater' : 'sendNow'] ?? '';
+  const label = form.dataset[new FormData(form).get('when') === 'later' ? 'sendLater' : 'sendNow'] ?? '';
+  // Pressing the button ends a field's edit, and a browser may drop a click whose text is replaced meanwhile.
+  if (button.textContent !== label) button.textContent = label;
 }
 
 export function startMailPreview(): void {
