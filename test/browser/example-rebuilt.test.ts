@@ -212,28 +212,12 @@ async function mergesDoubles(walker: Walker): Promise<void> {
   }
 }
 
-/** The year that a spreadsheet made a day: the row is sent again, then the team says which of the two is shown. */
+/** A spreadsheet made the year a day. A list cannot replace a date with a vaguer one, so the team corrects it. */
 async function correctsYear(walker: Walker): Promise<void> {
-  await walker.opens('/acteurs/imports/nouveau');
-  const buffer = Buffer.from('Adhérent;Date de création\r\nXenocs;2000\r\n');
-  await walker.page.getByLabel('Fichier').setInputFiles({ name: 'xenocs.csv', mimeType: 'text/csv', buffer });
-  await walker.page.getByLabel('Je veux citer une autre source').check();
-  await walker.presses('Envoyer le fichier');
-  await walker.heading('Nouvel import : la source');
-  await walker.writes(
-    'Titre de la liste',
-    'Annuaire des adhérents du pôle Minalogic (copie de février 2025)',
-  );
-  await walker.writes('Éditeur', 'Minalogic');
-  await walker.writes('Adresse web', 'https://www.minalogic.com/annuaire/');
-  await walker.page.getByLabel('Date de la liste').fill('2025-02');
-  await walker.presses('Choisir les colonnes');
-  await checks(walker);
-  await walker.reads('Organisations complétées (1)');
-  await writes(walker);
-  await walker.opens('/acteurs/xenocs/valeurs/active_from');
-  await walker.page.getByLabel(/^2000 \(Minalogic/).check();
-  await walker.sends(/^(Afficher|Choisir|Enregistrer|Retenir)/);
+  await walker.opens('/acteurs/xenocs/modifier');
+  await walker.page.locator('main details:has([name=active_from]) > summary').click();
+  await walker.fills({ active_from: '2000' });
+  await walker.sends(/^Enregistrer/);
   await walker.opens('/acteurs/xenocs');
 }
 
