@@ -38,8 +38,11 @@ export function legalUnitsOf(application: Application): string[] {
 
 export async function lockLegalUnits(tx: Tx, units: readonly string[]): Promise<void> {
   // One order for everybody: two envelopes that serve the same beneficiaries wait for each other instead of dying together.
-  await sql`${prepared} select pg_advisory_xact_lock(140, case when unit ~ '^[0-9]' then unit::integer else hashtext(unit) end)
-    from string_to_table(${units.toSorted().join()}, ',') as unit`.execute(tx);
+  // Units share 1,024 locks, since the database holds only a few thousand at once.
+  await sql`${prepared} select pg_advisory_xact_lock(140, slot)
+    from (select distinct hashtext(unit) & 1023 as slot from string_to_table(${units.join()}, ',') as unit order by 1) as slots`.execute(
+    tx,
+  );
 }
 
 /**

@@ -38,21 +38,22 @@ import { tabPath } from './tabs.component.tsx';
 type AwardReading = Reading & { readonly award: Award };
 
 function trancheStage(award: Award, tranche: TrancheNow, isAwaited: boolean, lang: Lang): Stage {
-  const { rank, cents, state, paidOn, dueOn } = tranche;
+  const { rank, cents, state, payments, released, dueOn, balances } = tranche;
   const w = inLang(timelineWords, lang);
+  const label = `${fundingWords.tranche[lang]} ${rank}`;
   const name = trancheStateNames[state][lang];
-  const stage = (text: string, progress: Stage['state']): Stage => ({
-    label: `${fundingWords.tranche[lang]} ${rank}`,
-    detail: `${formatAmount(cents, lang)}\n${text}`,
-    state: progress,
-  });
-  if (state === 'cancelled') return stage(name, 'stopped');
-  if (state === 'waiting') {
-    const text = hasPlannedDays(award) ? w.plannedFor(formatShortDate(dueOn, lang)) : name;
-    return stage(text, isAwaited ? 'current' : 'to-come');
-  }
-  if (isDue(tranche) || state === 'reported' || !paidOn) return stage(name, 'current');
-  return stage(w.paidOn(formatShortDate(paidOn, lang)), 'done');
+  if (state === 'cancelled')
+    return { label, detail: `${formatAmount(cents, lang)}\n${name}`, state: 'stopped' };
+  const unpaid = balances.committed + balances.payable + balances.ordered;
+  const isWaiting = state === 'waiting';
+  const outlook = isWaiting && hasPlannedDays(award) ? w.plannedFor(formatShortDate(dueOn, lang)) : name;
+  const lines = [
+    ...payments.flatMap((one) => [formatAmount(one.cents, lang), w.paidOn(formatShortDate(one.day, lang))]),
+    ...(unpaid > 0n ? [formatAmount(unpaid, lang), outlook] : []),
+    ...(released > 0n ? [w.released(formatAmount(released, lang))] : []),
+  ];
+  const pending = isWaiting && !isAwaited ? 'to-come' : 'current';
+  return { label, detail: lines.join('\n'), state: unpaid > 0n ? pending : 'done' };
 }
 
 function finalReportStage({ award, reader, visit: { lang } }: AwardReading): Stage[] {

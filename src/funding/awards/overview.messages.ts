@@ -7,6 +7,7 @@ export const timelineWords = {
   waived: { fr: 'Non exigé', en: 'Not required' },
   plannedFor: { fr: (day: string) => `Prévue le ${day}`, en: (day: string) => `Planned for ${day}` },
   paidOn: { fr: (day: string) => `Payée le ${day}`, en: (day: string) => `Paid on ${day}` },
+  released: { fr: (sum: string) => `${sum} dégagés`, en: (sum: string) => `${sum} released` },
   dueBy: { fr: (day: string) => `Attendu le ${day}`, en: (day: string) => `Due by ${day}` },
   next: {
     fr: (rank: number, sum: string) => `Prochain versement : ${sum} (tranche ${rank})`,

@@ -34,6 +34,7 @@ import { firstYearlyDay, isYearlyReport } from '../model/yearly-report.rules.ts'
 import { StartupList } from '../startups/list.component.tsx';
 import { CostDetails } from './costs.component.tsx';
 import { NextReport } from './next-report.component.tsx';
+import { timelineWords } from './overview.messages.ts';
 import { earlierTotalText, reportingWords, resultText } from './reporting.messages.ts';
 
 const reportTones = { accepted: 'success', returned: 'warning', waiting: 'info' };
@@ -247,15 +248,17 @@ export function TrancheTable(reading: Reading): VNode {
   const { lang } = reading.visit;
   const [w, names] = [inLang(applicationWords, lang), inLang(fundingWords, lang)];
   const unsigned = reading.reader === 'public' ? null : signatureMark(application);
-  const fate = ({ state, paidOn: day, balances, repaid }: TrancheNow) => (
+  const fate = ({ state, payments, released, repaid }: TrancheNow) => (
     <>
       <span class="badge" data-tone={trancheTones[state]}>
         {trancheStateNames[state][lang]}
       </span>{' '}
       {unsigned && (state === 'payable' || state === 'ordered') && <p>{unsigned[lang]}</p>}
-      {day && repaid === 0n && worded(applicationWords.paidOn, { amount: balances.outstanding, day }, lang)}
-      {day && repaid > 0n && (
-        <p>{worded(applicationWords.paidBefore, { amount: balances.outstanding, day }, lang)}</p>
+      {payments.map(({ id, cents, day }) => (
+        <p key={id}>{worded(applicationWords.paidOn, { amount: cents, day }, lang)}</p>
+      ))}
+      {released > 0n && state !== 'cancelled' && (
+        <p>{timelineWords.released[lang](formatAmount(released, lang))}</p>
       )}
       {repaid > 0n && <p>{worded(applicationWords.repaid, { amount: repaid }, lang)}</p>}
     </>
@@ -267,7 +270,7 @@ export function TrancheTable(reading: Reading): VNode {
       columns={[
         { head: names.tranche, cell: (one) => <span class="nowrap">{`${names.tranche} ${one.rank}`}</span> },
         { head: w.condition, cell: (one) => conditionSaid(one, lang) },
-        { head: names.amount, num: true, cell: (one) => formatAmount(one.cents, lang) },
+        { head: w.plannedAmount, num: true, cell: (one) => formatAmount(one.cents, lang) },
         { head: w.dueOn, cell: (one) => formatPartialDate(one.dueOn, lang) },
         { head: names.state, cell: fate },
       ]}

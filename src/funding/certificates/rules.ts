@@ -2,7 +2,7 @@ import { sha256 } from '#kit/base/ids.ts';
 import { type Cents, sumCents } from '#kit/base/money.ts';
 import { present } from '#kit/base/result.ts';
 import type { AccountWarning } from '../model/account-check.rules.ts';
-import { acceptedReports, awardTotals } from '../model/application-state.rules.ts';
+import { acceptedReports, awardTotals, tranchesNow } from '../model/application-state.rules.ts';
 import { entriesOfReview } from '../model/costs.rules.ts';
 import { accountInForce, isWithAccountant, mandateOf, type Order } from '../model/order.rules.ts';
 
@@ -24,7 +24,7 @@ export interface CertificateContent {
   readonly accountWarnings?: readonly AccountWarning['kind'][];
   readonly documentIds: readonly string[];
   readonly pieceIds: readonly string[];
-  /** The award's other orders that were paid, or were on their way (`paidOn` is then null). */
+  /** The award's imported payments, and its other orders that were paid, or were on their way (`paidOn` is then null). */
   readonly earlier: readonly {
     readonly rank: number;
     readonly cents: number;
@@ -54,6 +54,11 @@ export function figuresOf(
     issuedWith.some(({ id }) => id === one.id)
       ? one.seq < order.seq
       : one.state === 'paid' || one.state === 'sent' || isWithAccountant(one);
+  const imported = tranchesNow(award).flatMap(({ rank, payments }) =>
+    payments
+      .filter((one) => one.kind === 'past_payment')
+      .map((one) => ({ rank, cents: Number(one.cents), paidOn: one.day, mandate: null })),
+  );
   return {
     beneficiary: award.beneficiary,
     awardedCents: Number(awardTotals(award).committed),
@@ -64,12 +69,15 @@ export function figuresOf(
     ).condition,
     reportIds: reports.map((one) => one.id),
     costVersion: reports.at(-1)?.costReviews.at(-1)?.version ?? 1,
-    earlier: orders.filter(hasLeft).map((one) => ({
-      rank: one.rank,
-      cents: Number(one.cents),
-      paidOn: one.settlement?.day ?? null,
-      mandate: mandateOf(one)?.number ?? null,
-    })),
+    earlier: [
+      ...imported,
+      ...orders.filter(hasLeft).map((one) => ({
+        rank: one.rank,
+        cents: Number(one.cents),
+        paidOn: one.settlement?.day ?? null,
+        mandate: mandateOf(one)?.number ?? null,
+      })),
+    ],
   };
 }
 

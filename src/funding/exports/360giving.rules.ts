@@ -30,9 +30,13 @@ export function givingPackage(books: ExportBooks, grants: readonly Award[]) {
 function grantOf(award: Award, books: ExportBooks) {
   const { id, call, decision } = award;
   const { funder } = call.envelope;
-  const { committed, paid, returned } = awardTotals(award);
+  const { committed, paid } = awardTotals(award);
   const isKnown = !isImported(award);
-  const moved = awardTransactions(award);
+  // The standard has no field for what came back.
+  const moved = awardTransactions({
+    ...award,
+    entries: award.entries.filter((one) => one.kind !== 'repayment'),
+  });
   return {
     id: recordRef(call.envelope, id),
     title: marked(books, award.title),
@@ -40,7 +44,7 @@ function grantOf(award: Award, books: ExportBooks) {
     currency: 'EUR',
     ...(isKnown && { amountAppliedFor: euros(award.askedCents) }),
     amountAwarded: euros(committed),
-    amountDisbursed: euros(paid - returned),
+    amountDisbursed: euros(paid),
     awardDate: decision.day,
     url: books.publicUrl + applicationPath(id),
     ...(isKnown && {

@@ -75,7 +75,7 @@ story(
       for (const [total, parts, expected] of [
         [grant.amountAppliedFor, grant.applicationTransaction, award.askedCents],
         [grant.amountAwarded, grant.commitmentTransaction, committed],
-        [grant.amountDisbursed, grant.disbursementTransaction, paid - givenBack],
+        [grant.amountDisbursed, grant.disbursementTransaction, paid],
       ] as const)
         assert.deepEqual(
           [cents(total), sumCents(parts.map((one) => cents(one.value)))],

@@ -3,7 +3,7 @@ import { csvChunks, inBatches } from '#kit/formats/csv-stream.ts';
 import { legalThreshold, reachesThreshold, signedAmount } from '../calls/ceilings.rules.ts';
 import type { InKind } from '../in-kind/rules.ts';
 import type { Award } from '../model/application.rules.ts';
-import { awardTotals, tranchesNow } from '../model/application-state.rules.ts';
+import { awardTotals, isPaidInFull, tranchesNow } from '../model/application-state.rules.ts';
 import { type ExportBooks, isIn, marked } from './files.rules.ts';
 
 /** A subsidy as the law means it (loi 2000-321, art. 9-1): a grant, something given in kind, or both. */
@@ -76,7 +76,7 @@ function isDue({ award }: Aid, bundle: readonly Aid[]): boolean {
 function absencesOf({ award, giver, beneficiary, cash, inKind }: Aid, isWanted: boolean): Absence[] {
   if (cash + inKind === 0n) return [award ? 'cancelled' : 'no_value'];
   const applies: Partial<Record<Absence, boolean>> = {
-    no_siret: giver.siret === null || beneficiary.siret === null,
+    no_siret: giver.siret === null || (beneficiary.siret === null && !beneficiary.rna),
     not_agreed: award?.agreedOn === null,
     under_threshold: !isWanted,
   };
@@ -90,13 +90,13 @@ const fields: Readonly<Record<string, (aid: Aid, books: ExportBooks) => string |
   referenceDecision: ({ act }) => act,
   nomBeneficiaire: ({ beneficiary }) => beneficiary.name,
   idBeneficiaire: ({ beneficiary }) => beneficiary.siret,
-  rnaBeneficiaire: () => null,
+  rnaBeneficiaire: ({ beneficiary }) => beneficiary.rna ?? null,
   // 256 characters at most, one of which may be the apostrophe that disarms a formula.
   objet: ({ what }, books) => marked(books, what).replace(/^(.{254}).{2,}$/su, '$1…'),
   montant: ({ cash, inKind }) => decimalEuros(cash + inKind),
   nature: ({ cash, inKind }) =>
     [cash && 'aide en numéraire', inKind && 'aide en nature'].filter(Boolean).join(';'),
-  conditionsVersement: (aid) => (instalments(aid).length > 1 ? 'échelonné' : 'unique'),
+  conditionsVersement: (aid) => (paymentDays(aid).length > 1 ? 'échelonné' : 'unique'),
   datesPeriodeVersement: period,
   idRAE: () => null,
   // Required, and no call records a notified scheme; de minimis aid is exempt from notification.
@@ -112,17 +112,22 @@ export function scdlSubventions(books: ExportBooks): AsyncGenerator<string> {
   return csvChunks(Object.keys(fields), inBatches(aids), cellsOf, { bom: false });
 }
 
-function instalments({ award }: Aid) {
-  return award ? tranchesNow(award).filter((one) => one.state !== 'cancelled') : [];
+/** The day of each payment that was made, and the planned day of each tranche with something left to pay. */
+function paymentDays({ award }: Aid): string[] {
+  return (award ? tranchesNow(award) : [])
+    .flatMap(({ payments, balances, dueOn }) => [
+      ...payments.map((one) => one.day),
+      ...(balances.committed + balances.payable + balances.ordered > 0n ? [dueOn] : []),
+    ])
+    .sort();
 }
 
 /** One day for a single payment that was made; else from the first to the last, made or planned, or to the project's end. */
 function period(aid: Aid): string {
-  const [first, ...later] = instalments(aid);
-  if (!first || !aid.award) return aid.day;
-  if (later.length === 0 && first.paidOn) return first.paidOn;
-  const days = [first, ...later].map((one) => one.paidOn ?? one.dueOn);
-  if (later.length === 0) days.push(aid.award.proposal.finalReportOn);
+  const days = paymentDays(aid);
+  if (days[0] === undefined || !aid.award) return aid.day;
+  if (days.length === 1 && isPaidInFull(aid.award)) return days[0];
+  if (days.length === 1) days.push(aid.award.proposal.finalReportOn);
   days.sort();
   return `${days[0]}/${days.at(-1)}`;
 }

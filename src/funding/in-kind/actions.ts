@@ -53,6 +53,7 @@ function readRow({ form, files }: Sent, awards: readonly Award[], today: string)
     giver_siret: siret('giverSiret'),
     beneficiary_name: read.text('beneficiary'),
     beneficiary_siret: siret('beneficiarySiret'),
+    beneficiary_rna: form.text('beneficiaryRna').replace(/\s/g, '').toUpperCase() || null,
     award_id: read.optional('text', 'award'),
     quantity: String(numberIn(read.text('quantity'), 'count', form.lang, 2)),
     unit: read.text('unit', 60),
@@ -65,6 +66,8 @@ function readRow({ form, files }: Sent, awards: readonly Award[], today: string)
   };
   const { quantity, evidence_url: url } = row;
   if (!(Number(quantity) > 0 && Number(quantity) < 1e10)) read.object('quantity', 'QUANTITY_INVALID');
+  if (row.beneficiary_rna && !/^W\d{9}$/.test(row.beneficiary_rna))
+    read.object('beneficiaryRna', 'RNA_INVALID');
   if (read.has('value') && !row.method) read.object('method', 'METHOD_REQUIRED');
   if (!url && files.length === 0) read.object('url', 'EVIDENCE_REQUIRED');
   if (url && !(/^https?:\/\//.test(url) && URL.canParse(url))) read.object('url', 'URL_INVALID');

@@ -4,6 +4,7 @@ import { SeenPage, type Visitor } from '../../../test/harness/visitor.ts';
 import { story } from '../../../test/harness/world.ts';
 import { runSql } from '../../../test/ledger/some-books.ts';
 import type { Fields } from '../example/example.ts';
+import { rehearsalSirets } from '../example/example.ts';
 import { verifyBooks } from '../public.ts';
 import { readInKind } from './queries.ts';
 
@@ -83,3 +84,21 @@ story('a contribution is reversed once: it stays readable and counts no more', a
   );
   assert.match((await reverse()).text, /déjà contre-passé/);
 });
+
+story(
+  'aid in kind to an association without a SIRET enters the SCDL file by its RNA number',
+  async (world) => {
+    const operator = await world.enter('mandate/operator');
+    const valued = {
+      ...hall,
+      giverSiret: rehearsalSirets[0],
+      value: '30 000',
+      method: 'Loyer',
+      url: 'https://ville.invalid/bail',
+    };
+    assert.equal((await send(operator, { ...valued, beneficiaryRna: '380475558' })).status, 422);
+    assert.equal((await send(operator, { ...valued, beneficiaryRna: 'w 000000001' })).status, 303);
+    const file = await world.visitor().download('/financements/exports/scdl-subventions.csv?livres=reels');
+    assert.match(file.toString(), /Association,,W000000001,Une halle,30000\.00,aide en nature/);
+  },
+);

@@ -26,6 +26,11 @@ export const inKindWords = {
   giver: { fr: 'Apporteur', en: 'Contributor' },
   giverSiret: { fr: 'SIRET de l’apporteur', en: 'Contributor’s SIRET' },
   beneficiarySiret: { fr: 'SIRET du bénéficiaire', en: 'Beneficiary’s SIRET' },
+  beneficiaryRna: { fr: 'Numéro RNA du bénéficiaire', en: 'Beneficiary’s RNA number' },
+  rnaHint: {
+    fr: 'Pour une association sans SIRET : ce numéro suffit à l’export SCDL.',
+    en: 'For an association without a SIRET: this number is enough for the SCDL export.',
+  },
   quantity: { fr: 'Quantité', en: 'Quantity' },
   unit: { fr: 'Unité', en: 'Unit' },
   unitHint: {
@@ -99,6 +104,7 @@ export const inKindRefusals = {
     fr: 'Saisissez un lien vers la preuve, ou joignez un fichier.',
     en: 'Enter a link to the evidence, or attach a file.',
   },
+  RNA_INVALID: { fr: 'Saisissez un W suivi de 9 chiffres.', en: 'Enter a W followed by 9 digits.' },
   URL_INVALID: {
     fr: 'Saisissez une adresse qui commence par https://.',
     en: 'Enter a link that starts with https://.',

@@ -215,6 +215,7 @@ export const inKindForm = actScreens({
         { kind: 'text', name: 'giverSiret', label: w.giverSiret, optional: true },
         { kind: 'text', name: 'beneficiary', label: w.beneficiary },
         { kind: 'text', name: 'beneficiarySiret', label: w.beneficiarySiret, optional: true },
+        { kind: 'text', name: 'beneficiaryRna', label: w.beneficiaryRna, hint: w.rnaHint, optional: true },
         { kind: 'choice', name: 'award', label: w.award, optional: true, choices },
         { kind: 'number', name: 'quantity', label: w.quantity },
         { kind: 'text', name: 'unit', label: w.unit, hint: w.unitHint },

@@ -17,7 +17,11 @@ export async function readInKind(ctx: Pick<Ctx, 'db'>): Promise<InKind[]> {
     id,
     standing,
     giver: { name: row.giver_name, siret: row.giver_siret },
-    beneficiary: { name: row.beneficiary_name, siret: row.beneficiary_siret },
+    beneficiary: {
+      name: row.beneficiary_name,
+      siret: row.beneficiary_siret,
+      ...(row.beneficiary_rna && { rna: row.beneficiary_rna }),
+    },
     what,
     quantity: Number(row.quantity),
     unit,

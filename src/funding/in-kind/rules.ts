@@ -12,7 +12,8 @@ export interface InKind {
   readonly id: string;
   readonly standing: Standing;
   readonly giver: Party;
-  readonly beneficiary: Party;
+  /** An association may have an RNA number and no SIRET. */
+  readonly beneficiary: Party & { readonly rna?: string };
   readonly what: string;
   readonly quantity: number;
   readonly unit: string;

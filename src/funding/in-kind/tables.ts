@@ -8,6 +8,7 @@ export type InKindTables = {
     giver_siret: string | null;
     beneficiary_name: string;
     beneficiary_siret: string | null;
+    beneficiary_rna: string | null;
     what: string;
     quantity: string;
     unit: string;

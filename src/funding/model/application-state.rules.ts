@@ -225,7 +225,10 @@ export type TrancheState =
 export interface TrancheNow extends Tranche {
   readonly state: TrancheState;
   readonly balances: Balances;
-  readonly paidOn: string | null;
+  /** Those that stand, as the ledger has them. `cents` is only the plan. */
+  readonly payments: Application['entries'];
+  /** The part of the plan that went back to the envelope. */
+  readonly released: Cents;
   readonly repaid: Cents;
 }
 
@@ -233,15 +236,19 @@ export const tranchesNow = memoize((application: Application): readonly TrancheN
   const tranches = (application.proposal?.tranches ?? []).map((tranche) => {
     const entries = application.entries.filter((one) => one.trancheId === tranche.id);
     const balances = balancesAfter(entries);
-    const payment = entries.findLast(isStandingPayment);
+    const released = entries.length === 0 ? 0n : tranche.cents - totalsOf(balances).committed;
     const report = waitingReport(application);
     const isReported =
       report?.trancheId === tranche.id ||
       (report?.kind === 'final' && application.instrument !== 'guarantee');
     const state: TrancheState = entries.length === 0 ? 'proposed' : trancheState(balances, isReported);
-    return { ...tranche, state, balances, paidOn: payment?.day ?? null };
+    return { ...tranche, state, balances, payments: entries.filter(isStandingPayment), released };
   });
-  const paid = tranches.map(({ id, balances, paidOn }) => ({ id, cents: balances.outstanding, paidOn }));
+  const paid = tranches.map(({ id, balances, payments }) => ({
+    id,
+    cents: balances.outstanding,
+    paidOn: payments.at(-1)?.day ?? null,
+  }));
   const repaidOf = repaidByTranche(application, paid);
   return tranches.map((one): TrancheNow => {
     const repaid = repaidOf.get(one.id) ?? 0n;

@@ -24,8 +24,8 @@ async function awards(reader: SearchReader): Promise<Entry[]> {
 
 function paidText(one: Application, lang: Lang): string[] {
   if (!isAward(one)) return [];
-  const { net, committed } = sumAmounts([one]);
-  const [paid, whole] = [formatAmount(net, lang), formatAmount(committed, lang)];
+  const sums = sumAmounts([one]);
+  const [paid, whole] = [formatAmount(sums.paid, lang), formatAmount(sums.committed, lang)];
   return [{ fr: `${paid} payés sur ${whole}`, en: `${paid} paid of ${whole}` }[lang]];
 }
 

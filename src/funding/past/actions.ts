@@ -1,3 +1,4 @@
+import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
@@ -9,7 +10,7 @@ import type { FormRefusal } from '#kit/forms/faults.ts';
 import { those } from '#kit/http/route-line.ts';
 import type { ImportResult, ImportWrite } from '#kit/imports/spec.ts';
 import type { OpenImport } from '#kit/imports/stored-routes.tsx';
-import { reportProgress } from '#kit/jobs/progress.ts';
+import { inBatches, reportProgress } from '#kit/jobs/progress.ts';
 import { enterOrganisation } from '#people/writes.ts';
 import { unchanged } from '../amendments/rules.ts';
 import { lockLegalUnits } from '../applications/locking.queries.ts';
@@ -35,7 +36,7 @@ import {
   termsBefore,
   tranchesWithout,
 } from './amend.actions.ts';
-import { type NewTranche, newTranches, postingsOf, withAct } from './entries.rules.ts';
+import { entryBatches, type NewTranche, newTranches, postingsOf, withAct } from './entries.rules.ts';
 import { openSince } from './likeness.rules.ts';
 import { pastWords } from './messages.ts';
 import {
@@ -130,6 +131,9 @@ async function organisationsOf(
   }
   return ids;
 }
+
+/** A statement takes a limited number of parameters. */
+const rowsByInsert = 500;
 
 type Unkeyed = Omit<Posting, 'key'>;
 
@@ -254,14 +258,48 @@ async function followInvestments(
 async function addAwards(
   tx: Tx,
   hand: ActionContext,
-  { place: envelope, stored }: Open,
+  open: Open,
   items: readonly PlannedAward[],
 ): Promise<Written[]> {
+  const envelope = open.place;
   if (items.length === 0) return [];
   const at = hand.ctx.now();
   const callId = await callOfImports(tx, envelope, at);
   const organisations = await organisationsOf(tx, hand, items, at);
   const awards = items.map((item) => newAward(item, hand.today, at));
+  let done = items.length;
+  const advance = (count: number): void => {
+    done += count;
+    reportProgress(hand.ctx, 'writing', done, 2 * items.length);
+  };
+  await inBatches(awards, rowsByInsert, advance, async (some) => {
+    await insertAwards(tx, hand, open, some, { callId, organisations, at });
+    if (some[0] === awards[0] && some.length === rowsByInsert) await analyzeAwards(tx);
+  });
+  return awards.map((one) => entriesOf(one, envelope.id));
+}
+
+/** The checks of each row keep a plan that was made for the tables' former size, and would read a small table whole as it grows. */
+async function analyzeAwards(tx: Tx): Promise<void> {
+  await sql`select set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true)`.execute(tx);
+  await sql`analyze (skip_locked) people.organisation, funding.application, funding.proposal, funding.tranche, funding.decision,
+    funding.agreement, funding.imported_award, funding.imported_payment, funding.entry`.execute(tx);
+}
+
+interface Holders {
+  readonly callId: string;
+  /** By legal unit. */
+  readonly organisations: ReadonlyMap<string, string>;
+  readonly at: Date;
+}
+
+async function insertAwards(
+  tx: Tx,
+  hand: ActionContext,
+  { place: envelope, stored }: Open,
+  awards: readonly NewAward[],
+  { callId, organisations, at }: Holders,
+): Promise<void> {
   const db = tx.withTables<FundingTables & ImportedTables>();
   const applications = awards.map((one) => ({
     id: one.id,
@@ -328,7 +366,6 @@ async function addAwards(
   await db.insertInto('funding.agreement').values(agreements).execute();
   await db.insertInto('funding.imported_award').values(imported).execute();
   await followInvestments(tx, awards, stored.source, hand.today);
-  return awards.map((one) => entriesOf(one, envelope.id));
 }
 
 function entriesOf({ id, act, moves, tranches }: NewAward, envelopeId: string): Written {
@@ -419,8 +456,17 @@ async function post(
       application_id: present(one.awardId, 'a payment has its award'),
       cents: one.cents,
     }));
-  if (payments.length > 0)
-    await tx.withTables<ImportedTables>().insertInto('funding.imported_payment').values(payments).execute();
-  const written = await writeEntries(tx, hand, keyed);
-  return written.ok ? ok(written.value.map(entryEvent)) : written;
+  await inBatches(
+    payments,
+    rowsByInsert,
+    () => {},
+    (some) => tx.withTables<ImportedTables>().insertInto('funding.imported_payment').values(some).execute(),
+  );
+  const events: JournalEvent[] = [];
+  for (const batch of entryBatches(keyed, rowsByInsert)) {
+    const written = await writeEntries(tx, hand, batch);
+    if (!written.ok) return written;
+    for (const entry of written.value) events.push(entryEvent(entry));
+  }
+  return ok(events);
 }

@@ -36,8 +36,8 @@ const headings: Readonly<Record<FieldName, string>> = {
     objet de la demande, objet de la convention, opération, action, project, project name, project title, title, description`,
   amount: `montant, montant accordé, montant voté, montant octroyé, montant alloué, montant engagé, montant notifié, engagé, accordé,
     accordée, attribué, attribuée, voté, votée, octroyée, amount, amount granted, amount approved, awarded, committed,
-    montant investi, investi, amount invested, invested`,
-  day: `date, attribuée le, accordée le, votée le, décision le, date de décision, date de convention, date de délibération,
+    montant total de la subvention, montant investi, investi, amount invested, invested`,
+  day: `date, attribuée le, accordée le, votée le, décision le, date de décision, date de convention, date de délibération, date de la convention de subvention,
     date du vote, date du comité, date de la commission, date du jury, date d’accord, committee date, approval date,
     date approved, approved on, date d’octroi, date de notification, awarded on, date awarded, decided on, decision date`,
   paid: `versé, déjà versé, montant déjà versé, total versé, payé, montant payé, mandaté, montant mandaté, montant décaissé, paid,
@@ -50,12 +50,13 @@ const headings: Readonly<Record<FieldName, string>> = {
   instrument:
     'type, nature, forme, type de financement, nature du financement, kind, funding type, type of aid',
   currency: 'monnaie, unité',
-  share: 'pourcentage subvention, quote-part',
+  share:
+    'pourcentage subvention, quote-part, pourcentage du montant total de la subvention attribuée au bénéficiaire',
   deMinimis: 'minimis',
   reference: `réf, délibération, décision, acte, convention, référence de la décision, référence de la convention, dossier,
     référence du dossier, identifier`,
   territory: 'commune, ville, city',
-  funder: 'nom attribuant, attribuant, funder, funding org name',
+  funder: 'nom attribuant, nom de l’attribuant, attribuant, funder, funding org name',
   books: 'comptes, accounts',
   stake:
     'part au capital, part détenue, capital détenu, pourcentage du capital, taux de détention, détention, equity stake, ownership, shareholding',
@@ -249,7 +250,7 @@ function review(
 
 /** Columns of SCDL, 360Giving and Totem's own list that change nothing. */
 const standardHeading =
-  /^(?:conditions ?versement|dates ?periode ?versement|id ?rae|notification ?ue|dispositif ?aide|rna ?beneficiaire|id ?attribuant|appel|call|prochaine etape|next step|deposee le|submitted on|numero d immatriculation|registration number|description|last modified|data source|from an open call|(?:recipient org|funding org|beneficiary location|grant programme|planned dates|actual dates|classifications)\b.*)$/;
+  /^(?:conditions ?versement|dates ?periode ?versement|conditions de versement de la subvention|date ou periode de versement|identification de l attribuant|id ?rae|notification ?ue|dispositif ?aide|rna ?beneficiaire|id ?attribuant|appel|call|prochaine etape|next step|deposee le|submitted on|numero d immatriculation|registration number|description|last modified|data source|from an open call|(?:recipient org|funding org|beneficiary location|grant programme|planned dates|actual dates|classifications)\b.*)$/;
 const harmlessNumber =
   /\b(?:demand\w*|sollicit\w*|requested|applied|cout|cost|budget|depenses?|assiette|effectifs?|emplois?|annee|year|exercice|code|n|no|numero|id|siret|siren|departement|duree|duration|tel\w*|reste|restant)\b/;
 
@@ -271,8 +272,8 @@ function suspects(heading: string, cells: Sequence<string>): boolean {
 export const awardsTarget: ImportTarget = {
   name: 'past-awards',
   label: pastWords.target,
-  rowsMax: 1000,
-  required: [['beneficiary'], ['purpose'], ['amount'], ['day']],
+  rowsMax: 20_000,
+  required: [['beneficiary'], ['amount'], ['day']],
   fillers: [
     'subvention',
     'aide',

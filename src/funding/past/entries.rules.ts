@@ -95,3 +95,19 @@ export function postingsOf(
     ...byDay(moves, 'repayment').map((move) => ({ ...move, bankReference: storedWords.noBankReference })),
   ];
 }
+
+/**
+ * The entries of so many awards at a time. The ledger checks each batch, so the awards that give money back to the envelope are
+ * one batch, which goes before those that only take; an undo goes the other way.
+ */
+export function entryBatches(postings: readonly Posting[], size: number): Posting[][] {
+  const awards = [...Map.groupBy(postings, (one) => one.awardId).values()];
+  if (awards.length <= size) return [[...postings]];
+  const { lowered = [], others = [] } = Object.groupBy(awards, (own) =>
+    own.some((one) => one.kind === 'decommitment') ? 'lowered' : 'others',
+  );
+  const batches = Array.from({ length: Math.ceil(others.length / size) }, (_, rank) =>
+    others.slice(rank * size, (rank + 1) * size).flat(),
+  );
+  return postings[0]?.reverses ? [...batches, lowered.flat()] : [lowered.flat(), ...batches];
+}

@@ -1,11 +1,12 @@
 // Whether a row of a file is an award that is already known, resembles one, or is another.
 
+import { memoize } from '#kit/base/memoize.ts';
 import type { Cents } from '#kit/base/money.ts';
 import { plainWords } from '#kit/base/text.ts';
 import { identityOfName, isSameOrganisation } from '#register/public.ts';
 import { type Award, isImported } from '../model/application.rules.ts';
 import { tranchesNow } from '../model/application-state.rules.ts';
-import { type Identity, sirenOf } from '../model/beneficiary.rules.ts';
+import { type Identity, legalUnitOf, sirenOf } from '../model/beneficiary.rules.ts';
 import { type Entry, linesOf, signedCents } from '../model/entry.rules.ts';
 import {
   type AwardRoom,
@@ -97,26 +98,72 @@ export function knownAward(award: Award): KnownAward {
 
 type Named = Identity & { readonly beneficiary: string };
 
-/** Finds records by their beneficiary: by SIREN where both sides have one, else by name. */
+/** Up to so many awards of one beneficiary, a row is compared with them all. */
+export const comparedMax = 30;
+
+/**
+ * Finds records by their beneficiary: by SIREN where both sides have one, else by name. Where a beneficiary has many, a search with
+ * traits gives only the latest that share each, so that a row's cost does not grow with the file.
+ */
 export class ByBeneficiary<Item extends Named> {
   readonly #items = new Map<string, Item[]>();
 
-  add(item: Item): void {
-    for (const key of [sirenOf(item), ...identityOfName(item.beneficiary).names]) {
-      const items = key === null ? [] : (this.#items.get(key) ?? []);
+  add(item: Item, traits: readonly string[] = []): void {
+    const keys = [sirenOf(item) ?? [], namesOf(item)].flat();
+    for (const key of keys.flatMap((own) => [own, ...traits.map((trait) => `${own}\n${trait}`)])) {
+      const items = this.#items.get(key) ?? [];
       items.push(item);
-      if (key !== null) this.#items.set(key, items);
+      this.#items.set(key, items);
     }
   }
 
-  find(sought: Named): Item[] {
-    const siren = sirenOf(sought);
-    const met = identityOfName(sought.beneficiary).names.flatMap((key) => this.#items.get(key) ?? []);
-    const named = [...new Set(met)].filter((one) => isSameOrganisation(one.beneficiary, sought.beneficiary));
-    return siren === null
-      ? named
-      : [...(this.#items.get(siren) ?? []), ...named.filter((one) => sirenOf(one) === null)];
+  #under(key: string, traits: readonly string[] | undefined): Item[] {
+    const all = this.#items.get(key) ?? [];
+    if (!traits || all.length <= comparedMax) return all;
+    return traits.flatMap((trait) => this.#items.get(`${key}\n${trait}`)?.slice(-comparedMax) ?? []);
   }
+
+  find(sought: Named, traits?: readonly string[]): Item[] {
+    const siren = sirenOf(sought);
+    const met = namesOf(sought).flatMap((key) => this.#under(key, traits));
+    const named = [...new Set(met)].filter(
+      (one) =>
+        (siren === null || sirenOf(one) === null) &&
+        (one.beneficiary === sought.beneficiary || isSameOrganisation(one.beneficiary, sought.beneficiary)),
+    );
+    return siren === null ? named : [...new Set(this.#under(siren, traits)), ...named];
+  }
+}
+
+const namesOf = memoize(({ beneficiary }: Named): readonly string[] => identityOfName(beneficiary).names);
+
+const wordsOf = memoize(({ purpose, reference }: AwardRow | KnownAward) => ({
+  purpose: plainWords(purpose),
+  bare: barePurpose(purpose),
+  reference: plainWords(reference),
+}));
+
+/** What a row and an award that it may be, or resemble, have in common. */
+export function traitsOf(one: AwardRow | KnownAward): string[] {
+  const { bare, reference } = wordsOf(one);
+  const steps = 'steps' in one ? one.steps : [{ day: one.day, total: one.cents }];
+  const dated = steps.flatMap(({ day, total }) => [day, `${day} ${total}`, `${day} ${total} ${bare}`]);
+  return [`for ${bare}`, ...(reference ? [`under ${reference}`] : []), ...dated];
+}
+
+/** The same for the rows that give one award again, each with one of its payments. */
+export function statementOf(row: AwardRow): string {
+  const { purpose, reference } = wordsOf(row);
+  const texts = [purpose, reference, plainWords(row.territory), row.rowId];
+  return [legalUnitOf(row), row.siret, row.day, row.cents, row.instrument, ...texts].join('\n');
+}
+
+/** How many rows have the beneficiary, the purpose and the year of an earlier one, and are not that row again. */
+export function countAlike(rows: readonly AwardRow[]): number {
+  const subjects = new Set(
+    rows.map((row) => [legalUnitOf(row), wordsOf(row).bare, row.day.slice(0, 4)].join('\n')),
+  );
+  return new Set(rows.map(statementOf)).size - subjects.size;
 }
 
 interface Comparison {
@@ -130,16 +177,15 @@ interface Comparison {
 }
 
 export function compare(row: AwardRow, known: KnownAward): Comparison {
-  const [purpose, own] = [plainWords(row.purpose), plainWords(known.purpose)];
-  const [reference, ownReference] = [plainWords(row.reference), plainWords(known.reference)];
+  const { purpose, reference, bare } = wordsOf(row);
+  const { purpose: own, reference: ownReference, bare: ownBare } = wordsOf(known);
   // An SCDL file cuts a long purpose.
   const isCut = row.purpose.length > 200 && row.purpose.endsWith('…') && own.startsWith(purpose);
   const isSamePurpose = purpose === own || isCut;
-  const bare = barePurpose(row.purpose);
   const sameOrOther = reference === ownReference ? 'same' : 'other';
   return {
     isSamePurpose,
-    isLikePurpose: isSamePurpose || bare === '' || bare === barePurpose(known.purpose),
+    isLikePurpose: isSamePurpose || bare === '' || bare === ownBare,
     reference: reference === '' || ownReference === '' ? 'unknown' : sameOrOther,
     isSameDay: row.day === known.day || row.day === known.recorded?.agreedOn,
     isSameAmount: known.steps.some((step) => step.total === row.cents),

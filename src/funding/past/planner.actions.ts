@@ -21,15 +21,19 @@ import {
   ByBeneficiary,
   byAct,
   compare,
+  comparedMax,
+  countAlike,
   isSame,
   type KnownAward,
   knownAward,
   resemblance,
+  statementOf,
+  traitsOf,
   wasDecidedHere,
 } from './likeness.rules.ts';
 import { moveWords, paymentNotes, rowFaults } from './messages.ts';
 import { datedPayments, statedPayments } from './payments.actions.ts';
-import { awardQuestions, type LikeAnswer } from './questions.messages.ts';
+import { awardQuestions, type LikeAnswer, rowQuestions } from './questions.messages.ts';
 import { confirmedInstrument, otherCurrencyOf, type ReadRows } from './rows.actions.ts';
 import {
   type AwardRow,
@@ -71,11 +75,8 @@ function isSamePayment(one: StatedPayment, other: StatedPayment): boolean {
   return one.cents === other.cents && one.day === other.day;
 }
 
-/** The same for the rows that give one award again, each with one of its payments. */
-function statementOf(row: AwardRow): string {
-  const texts = [row.purpose, row.reference, row.territory].map(plainWords);
-  return [legalUnitOf(row), row.siret, row.day, row.cents, row.instrument, ...texts].join('\n');
-}
+/** Above so many rows that resemble each other, one question is asked for them all. */
+const askedApartMax = 20;
 
 /** A row that was asked about, and the award that it resembles. */
 interface Asked {
@@ -96,6 +97,7 @@ class Planner {
   readonly #notes = new Map<number, string[]>();
   readonly #repeats = new Set<number>();
   readonly #hasSeveralFunders: boolean;
+  #hasManyAlike = false;
 
   constructor(file: ImportFile, books: Books) {
     this.#file = file;
@@ -108,7 +110,7 @@ class Planner {
       if (!award.entries.some((one) => one.kind === 'commitment' && !one.reverses && !one.reversedBy))
         continue;
       const known = knownAward(award);
-      this.#known.add(known);
+      this.#known.add(known, traitsOf(known));
       this.#byId.set(award.id, known);
     }
   }
@@ -120,6 +122,7 @@ class Planner {
     const rows = this.#identified(this.#named([...read.values()].filter((row) => typeof row !== 'string')));
     // Recorded awards go first to the rows that state them exactly, wherever those are in the file.
     const others = rows.filter((row) => row.cents > 0n && !this.#recognise(row));
+    this.#hasManyAlike = countAlike(rows) > askedApartMax;
     for (const row of others) this.#place(row);
     const recorded = [...this.#byId.values()];
     for (const known of recorded) if (known.rows.length > 0) this.#addPaymentsSince(known);
@@ -192,11 +195,15 @@ class Planner {
 
   /** A row without a SIREN gets that of the only beneficiary of its name, in the books or in the file. */
   #identified(rows: readonly AwardRow[]): AwardRow[] {
-    const listed = new ByBeneficiary<AwardRow>();
-    for (const row of rows) listed.add(row);
+    const listed = new ByBeneficiary<AwardRow | KnownAward>();
+    const named = [...this.#byId.values(), ...rows].filter((one) => !isUnnamed(one));
+    const distinct = new Map(
+      named.map((one) => [[one.beneficiary, legalUnitOf(one), one.siret].join('\n'), one]),
+    );
+    for (const one of distinct.values()) listed.add(one);
     return rows.map((row) => {
       if (sirenOf(row) !== null || isUnnamed(row)) return row;
-      const namesakes = [...this.#known.find(row), ...listed.find(row)];
+      const namesakes = listed.find(row);
       const registered = namesakes.filter((one) => sirenOf(one) !== null || one.country !== 'FR');
       const units = new Set(registered.map(legalUnitOf));
       if (units.size > 1) return row;
@@ -206,8 +213,12 @@ class Planner {
   }
 
   #candidates(row: AwardRow): KnownAward[] {
-    const byKey = (this.#earlier.get(row.key) ?? []).flatMap((one) => this.#byId.get(one.awardId) ?? []);
-    return [...new Set([...byKey, ...this.#known.find(row)])];
+    const earlier = this.#earlier.get(row.key) ?? [];
+    // Among many equal awards, those that earlier rows took are passed over for good.
+    while (earlier.length > comparedMax && this.#byId.get(earlier[0]?.awardId ?? '')?.rows.length !== 0)
+      earlier.shift();
+    const byKey = earlier.slice(0, comparedMax).flatMap((one) => this.#byId.get(one.awardId) ?? []);
+    return [...new Set([...byKey, ...this.#known.find(row, row.cents < 0n ? undefined : traitsOf(row))])];
   }
 
   #say(cells: ImportRow, outcome: PreviewRow['outcome'], detail: string): void {
@@ -324,6 +335,10 @@ class Planner {
 
   #askLike(row: AwardRow, like: KnownAward): string | undefined {
     const { isSamePurpose, isSameDay, reference } = compare(row, like);
+    if (this.#hasManyAlike && isSamePurpose && like.rows.length > 0 && !isSame(row, like)) {
+      // While the question is open they count as separate, or each row would raise its own question too.
+      if (this.#file.ask(rowQuestions.alike, row.beneficiary) !== 'each') return 'another';
+    }
     const isUnlisted = like.recorded !== null && like.rows.length === 0;
     const isChanged = row.cents !== amountOf(like);
     // The row gives the recorded award anew: adding its amount would count the award twice.
@@ -392,7 +407,7 @@ class Planner {
     const moves =
       typeof paid === 'string' ? paid : [{ kind: 'commitment', cents, day: row.day } as const, ...paid];
     if (!this.#book(row, known, moves)) return;
-    this.#known.add(known);
+    this.#known.add(known, traitsOf(known));
     this.#added.push(known);
   }
 

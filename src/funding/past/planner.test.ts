@@ -3,9 +3,10 @@ import { test } from 'node:test';
 import { listFixture, type TriedFile, tryFile } from '../../../test/harness/import-file.ts';
 import type { Award } from '../model/application.rules.ts';
 import { identityByName, legalUnitOf } from '../model/beneficiary.rules.ts';
+import type { Posting } from '../model/entry.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import { awardsTarget } from './columns.messages.ts';
-import { withAct } from './entries.rules.ts';
+import { entryBatches, withAct } from './entries.rules.ts';
 import { type Books, planRows } from './planner.actions.ts';
 import { readRows } from './rows.actions.ts';
 import { type PlannedAward, storedWords } from './rules.ts';
@@ -82,7 +83,7 @@ const cases: readonly (readonly [file: string, result: readonly string[], answer
   [withoutSirets, both, { 'without-siret': 'without' }],
   [withoutDays, ['? filled-column-day']],
   [withoutDays, [granted], { 'filled-column-day': '6' }],
-  [list(';Dispositif aide', 'Alpha;;5000;14/03/2024;Essai'), [granted], { 'filled-column-purpose': '4' }],
+  [list(';Dispositif aide', 'Alpha;;5000;14/03/2024;Essai'), [granted], { 'blank-purpose': '4' }],
   [withPeriod, ['? payment-period']],
   [withPeriod, both, { 'payment-period': 'use' }],
   [twins, ['? row-ids']],
@@ -439,4 +440,72 @@ test('small grants in euros are not asked about, and euros under a heading in th
     `Bénéficiaire;Objet;${heading};Date\nAlpha;Essai;${amount};14/03/2024`;
   assert.deepEqual(await resultOf(file('Montant (€)', '500')), ['Alpha +500 2024-03-14']);
   assert.deepEqual(await resultOf(file('Montant (k€)', '150 000 000')), ['? fault:u2']);
+});
+
+test('the rows without a purpose get another column or a text, asked once', async () => {
+  const file = [
+    'Bénéficiaire;Type de subvention;Titre du projet;Date;Montant',
+    'Alpha;Fonctionnement;;27/03/2026;8000',
+    'Bêta;;;27/03/2026;15000',
+    'Gamma;Projet;Coupe régionale;27/03/2026;900',
+  ].join('\n');
+  const purposes = async (answers: Answers, content = file) => {
+    const { open, items } = await tried(content, answers);
+    return [...open, ...items.map((one) => one.purpose)];
+  };
+  assert.deepEqual(await purposes({}), ['blank-purpose']);
+  assert.deepEqual(await purposes({ 'blank-purpose': '1' }), ['purpose-text']);
+  const text = { 'blank-purpose': 'text', 'purpose-text': ' Aide ' };
+  assert.deepEqual(await purposes({ ...text, 'blank-purpose': '1' }), [
+    'Fonctionnement',
+    'Aide',
+    'Coupe régionale',
+  ]);
+  assert.deepEqual(await purposes(text), ['Aide', 'Aide', 'Coupe régionale']);
+  assert.deepEqual(await purposes({ 'blank-purpose': 'skip' }), ['Coupe régionale']);
+  assert.deepEqual(await purposes(text, 'Bénéficiaire;Date;Montant\nAlpha;27/03/2026;8000'), ['Aide']);
+});
+
+test('equal awards come in through a question', async () => {
+  const twins = list(';Service', `${alpha};Jeunesse`, `${alpha};Culture`, `${alpha};Culture`);
+  assert.deepEqual(await resultOf(twins, { column: 'ignored' }), ['? twins']);
+  assert.deepEqual(await resultOf(twins, { column: 'ignored', twins: 'same' }), [granted]);
+  assert.deepEqual(await resultOf(twins, { column: 'ignored', twins: 'separate' }), [granted, granted]);
+  assert.deepEqual(await resultOf(twins, { column: 'ignored', twins: 'each' }), ['? equal']);
+  assert.deepEqual(await resultOf(twins, { column: 'ignored', twins: 'each', equal: 'separate' }), [
+    granted,
+    granted,
+  ]);
+  assert.deepEqual(await resultOf(twins, { column: 'ignored', twins: 'separate', identical: 'separate' }), [
+    granted,
+    granted,
+    granted,
+  ]);
+  const instalments = list(`${payment};Mandat`, `${alpha};2000;20/04/2024;A`, `${alpha};3000;20/05/2024;B`);
+  assert.deepEqual(await resultOf(instalments, { column: 'ignored' }), [
+    `${granted} paid 2000 2024-04-20 paid 3000 2024-05-20`,
+  ]);
+});
+
+test('many awards of one beneficiary and purpose raise one question', async () => {
+  const file = list('', ...Array.from({ length: 1200 }, (_, rank) => `Alpha;Essai;${rank + 1} €;14/03/2024`));
+  assert.deepEqual(await resultOf(file), ['? alike']);
+  assert.equal((await resultOf(file, { alike: 'separate' })).length, 1200);
+});
+
+test('entries are posted by whole awards, and what frees money goes before what may need it', () => {
+  const kinds = { a: ['commitment', 'past_payment'], b: ['commitment'], c: ['commitment', 'decommitment'] };
+  const batchesOf = (reverses: string | null): string[] => {
+    const postings = Object.entries(kinds).flatMap(([awardId, own]) =>
+      own.map((kind) => ({ awardId, kind, reverses }) as Posting),
+    );
+    return entryBatches(postings, 1).map((batch) => batch.map((one) => one.awardId).join(''));
+  };
+  assert.deepEqual(
+    [batchesOf(null), batchesOf('entry')],
+    [
+      ['cc', 'aa', 'b'],
+      ['aa', 'b', 'cc'],
+    ],
+  );
 });

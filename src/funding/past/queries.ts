@@ -7,7 +7,9 @@ type Db = Pick<Ctx, 'db'>;
 export async function readRoom({ db }: Db, envelopeId: string): Promise<Room> {
   const { rows } = await sql<{ account: keyof Room; day: string; cents: bigint }>`
     select account, starts_on as day, cents from funding.turnover
-    where envelope_id = ${envelopeId} and grain = 'day' and account in ('available', 'credits')`.execute(db);
+    where envelope_id = ${envelopeId} and grain = 'day' and account in ('available', 'credits') order by starts_on`.execute(
+    db,
+  );
   const room: Room = { available: new Map(), credits: new Map() };
   for (const { account, day, cents } of rows) room[account].set(day, cents);
   return room;

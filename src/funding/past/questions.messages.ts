@@ -39,7 +39,70 @@ function described({ purpose, reference, instrument, day }: Described, amount: C
 const skipRows = { fr: 'Ne pas importer ces lignes', en: 'Do not import these rows' };
 const skipRow = { fr: 'Ne pas importer cette ligne', en: 'Do not import this row' };
 
+const sameOrSeparate = {
+  separate: { fr: 'Oui, une aide par ligne', en: 'Yes, one award for each row' },
+  same: { fr: 'Non, elles décrivent la même aide', en: 'No, they describe the same award' },
+};
+const askEach = { fr: 'Poser la question pour chaque cas', en: 'Ask about each case' };
+
 export const rowQuestions = {
+  purpose: (columns: readonly ValueOption[]): ImportQuestion => ({
+    name: 'blank-purpose',
+    label: {
+      fr: 'Des aides n’ont pas d’objet. Que faut-il prendre pour objet ?',
+      en: 'Some awards have no purpose. What should be used as their purpose?',
+    },
+    options: [
+      ...columns,
+      ...optionsOf({ text: { fr: 'Un texte à saisir', en: 'A text that I type' }, skip: skipRows }),
+    ],
+    remembered: true,
+  }),
+  purposeText: {
+    name: 'purpose-text',
+    label: {
+      fr: 'Quel objet donner aux aides qui n’en ont pas ?',
+      en: 'What is the purpose of the awards that have none?',
+    },
+    hint: { fr: 'Par exemple : Subvention de fonctionnement.', en: 'For example: Operating grant.' },
+    options: [],
+    isText: true,
+    remembered: true,
+  } as ImportQuestion,
+  twins: {
+    name: 'twins',
+    label: {
+      fr: 'Des lignes ont le même bénéficiaire, le même objet, le même montant et la même date, mais diffèrent par une autre cellule. Sont-elles des aides distinctes ?',
+      en: 'Some rows have the same beneficiary, purpose, amount and date, but differ in another cell. Are they separate awards?',
+    },
+    options: optionsOf({ ...sameOrSeparate, each: askEach }),
+  } as ImportQuestion,
+  identical: {
+    name: 'identical',
+    label: {
+      fr: 'Des lignes sont identiques dans toutes leurs cellules. Sont-elles des aides distinctes ?',
+      en: 'Some rows are identical in every cell. Are they separate awards?',
+    },
+    options: optionsOf({ ...sameOrSeparate, each: askEach }),
+    suggested: 'same',
+    isFolded: true,
+  } as ImportQuestion,
+  equalRows: (first: Row, lines: readonly number[]): ImportQuestion => ({
+    name: questionName('equal', ...lines, first.key),
+    label: {
+      fr: `${first.beneficiary}, lignes ${lines.join(', ')} : ${described(first, first.cents).fr}. Sont-elles des aides distinctes ?`,
+      en: `${first.beneficiary}, rows ${lines.join(', ')}: ${described(first, first.cents).en}. Are they separate awards?`,
+    },
+    options: optionsOf(sameOrSeparate),
+  }),
+  alike: {
+    name: 'alike',
+    label: {
+      fr: 'De nombreuses lignes ont le même bénéficiaire et le même objet qu’une autre, avec un autre montant ou une autre date. Sont-elles des aides distinctes ?',
+      en: 'Many rows have the same beneficiary and purpose as another, with a different amount or date. Are they separate awards?',
+    },
+    options: optionsOf({ separate: sameOrSeparate.separate, each: askEach }),
+  } as ImportQuestion,
   status: (text: string): ImportQuestion => ({
     name: questionName('status', plainWords(text)),
     label: {
@@ -129,10 +192,7 @@ export const rowQuestions = {
       fr: 'Des lignes au bénéficiaire anonyme ont le même objet, le même montant et la même date. Sont-elles des aides distinctes\u00a0?',
       en: 'Some rows with an anonymous beneficiary have the same purpose, amount and date. Are they separate awards?',
     },
-    options: optionsOf({
-      separate: { fr: 'Oui, une aide par ligne', en: 'Yes, one award for each row' },
-      same: { fr: 'Non, elles décrivent la même aide', en: 'No, they describe the same award' },
-    }),
+    options: optionsOf(sameOrSeparate),
   } as ImportQuestion,
   partialDay: {
     name: 'partial-day',

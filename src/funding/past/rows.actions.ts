@@ -2,20 +2,24 @@
 
 import { parseBoolean } from '#kit/base/boolean.ts';
 import { sha256 } from '#kit/base/ids.ts';
+import { memoize } from '#kit/base/memoize.ts';
 import { sumCents } from '#kit/base/money.ts';
 import { parseSiren, parseSiret } from '#kit/base/siren.ts';
-import { plainWords } from '#kit/base/text.ts';
+import { plainWords, tidyValue } from '#kit/base/text.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
 import { parseDate } from '#kit/dates/parse-date.ts';
 import { earliestDay, type PartialDate } from '#kit/dates/partial-date.ts';
+import { columnName } from '#kit/imports/answers.ts';
 import type { ImportRow } from '#kit/imports/cells.ts';
 import { periodStart } from '#kit/imports/column-values.ts';
 import { decisionOf } from '#kit/imports/decision-words.ts';
 import type { ImportQuestion } from '#kit/imports/questions.ts';
 import type { ImportFile } from '#kit/imports/spec.ts';
+import type { Choices, ColumnChoice } from '#kit/imports/target.ts';
 import { type Identity, identityByName, identityBySiren, legalUnitOf } from '../model/beneficiary.rules.ts';
 import { type Instrument, instruments } from '../model/call.rules.ts';
 import { rehearsalMark, type Standing } from '../model/envelope.rules.ts';
+import { statementOf } from './likeness.rules.ts';
 import { paymentState, paymentsOf } from './payments.actions.ts';
 import { rowQuestions } from './questions.messages.ts';
 import { type AwardRow, dayOf, type RowFault, type StatedPayment, storedWords } from './rules.ts';
@@ -119,16 +123,41 @@ function awardDay(
   return dayOf(first > today ? first : limits.filter((day) => day >= first).sort()[0]);
 }
 
-function readRow(row: ImportRow, file: ImportFile, standing: Standing, today: string): AwardRow | RowFault {
+/** Gives the purpose of a row that has none: its cell in the column that the person chose, else their text. Blank if it is left out. */
+function blankPurposes({ rows, choices, ask }: ImportFile): (row: ImportRow) => string {
+  const blank = rows.filter((row) => row.cell('purpose') === '');
+  const columns = choices.columns
+    .filter(({ field }) => field === null || field === 'instrument' || field === 'reference')
+    .filter(({ index }) => blank.some((row) => /\p{L}/u.test(row.texts[index] ?? '')))
+    .map((column) => ({
+      value: `${column.index}`,
+      label: { fr: columnName(column), en: columnName(column) },
+    }));
+  const question = rowQuestions.purpose(columns);
+  return (row) => {
+    const answer = ask(question, row.cell('beneficiary'));
+    if (answer === undefined || answer === 'skip') return '';
+    const own = tidyValue(row.texts[Number(answer)] ?? '').toWellFormed();
+    return own || (ask(rowQuestions.purposeText, row.cell('beneficiary')) ?? '');
+  };
+}
+
+function readRow(
+  row: ImportRow,
+  file: ImportFile,
+  blankPurpose: (row: ImportRow) => string,
+  standing: Standing,
+  today: string,
+): AwardRow | RowFault {
   const { cell, line } = row;
   const beneficiary = cell('beneficiary');
-  const purpose = cell('purpose').replace(rehearsalMark, '');
   const reference = cell('reference') === storedWords.act ? '' : cell('reference');
   const territory = cell('territory');
   const state = paymentState(row, file);
   const notAward = whyNoAward(row, file, standing, state?.column);
   if (notAward || !state) return notAward ?? 'LEFT_OUT';
   if (plainWords(beneficiary) === '') return 'NO_BENEFICIARY';
+  const purpose = cell('purpose').replace(rehearsalMark, '') || blankPurpose(row);
   if (purpose === '') return 'NO_PURPOSE';
   if ([beneficiary, reference, territory].some((one) => one.length > textMax) || purpose.length > 256)
     return 'TOO_LONG';
@@ -181,13 +210,17 @@ function withShares(read: ReadRows, { ask }: ImportFile): void {
   }
 }
 
+function rowIdColumn(rows: readonly ImportRow[], { columns }: Choices): ColumnChoice | undefined {
+  return columns.find(
+    ({ field, heading, index }) =>
+      field === null && namesRowId(heading) && rows.some((row) => row.texts[index]),
+  );
+}
+
 /** Rows that only an unread identifier tells apart get it in their reference, if they are separate awards. */
 function withRowIds(read: ReadRows, { choices, ask }: ImportFile): void {
   const rows = [...read.values()].filter((row) => typeof row !== 'string').filter((row) => row.cents > 0n);
-  const column = choices.columns.find(
-    ({ field, heading, index }) =>
-      field === null && namesRowId(heading) && rows.some((row) => row.cells.texts[index]),
-  );
+  const column = rowIdColumn([...read.keys()], choices);
   if (!column) return;
   const idOf = ({ cells }: AwardRow): string => (cells.texts[column.index] ?? '').trim();
   const alike = Map.groupBy(rows.filter(idOf), (row) =>
@@ -223,15 +256,82 @@ function withUnnamedApart(read: ReadRows, { ask }: ImportFile): void {
   }
 }
 
+const paymentFields: readonly (string | null)[] = ['paid', 'paidOn', 'isPaid', 'status'];
+
+/** Whether a row after the first gives no payment of its own, and would be left out as a repeat. */
+function hasRepeat(rows: readonly AwardRow[]): boolean {
+  const seen = new Set<string>();
+  return rows.some(({ payments, notMade }, rank) => {
+    const before = seen.size;
+    for (const { cents, day } of payments) seen.add(`${cents} ${day}`);
+    return rank > 0 && notMade === null && seen.size === before;
+  });
+}
+
+/** Rows that state equal awards each get an identifier, if the person says that they are separate. */
+function withEqualApart(read: ReadRows, { choices, ask }: ImportFile): void {
+  const separate = (
+    question: ImportQuestion,
+    indexes: readonly number[],
+    idOf: (row: AwardRow) => string,
+  ): void => {
+    const rows = [...read.values()]
+      .filter((row) => typeof row !== 'string')
+      .filter((row) => row.cents > 0n && !isUnnamed(row));
+    for (const group of Map.groupBy(
+      rows,
+      (row) => `${statementOf(row)}\n${textsOf(row, indexes)}`,
+    ).values()) {
+      const [first] = group;
+      if (!first || new Set(group.map(idOf)).size < 2 || !hasRepeat(group)) continue;
+      const forAll = ask(question, `${first.beneficiary} (${first.purpose})`);
+      const answer =
+        forAll === 'each'
+          ? ask(
+              rowQuestions.equalRows(
+                first,
+                group.map((row) => row.line),
+              ),
+            )
+          : forAll;
+      if (answer === 'separate')
+        for (const row of group) read.set(row.cells, { ...row, rowId: sha256(`${row.rowId}\n${idOf(row)}`) });
+    }
+  };
+  const indexesOf = (columns: typeof choices.columns): number[] => columns.map((one) => one.index);
+  // `withRowIds` asks about an unread identifier.
+  const idColumn = rowIdColumn([...read.keys()], choices);
+  const others = choices.columns.filter((one) => !paymentFields.includes(one.field) && one !== idColumn);
+  separate(rowQuestions.twins, [], (row) => textsOf(row, indexesOf(others)));
+  separate(rowQuestions.identical, indexesOf(choices.columns), (row) => `${row.line}`);
+}
+
+function textsOf({ cells }: AwardRow, indexes: readonly number[]): string {
+  return indexes.map((index) => plainWords(cells.texts[index] ?? '')).join('\n');
+}
+
 export function readRows(file: ImportFile, standing: Standing, today: string): ReadRows {
-  const read: ReadRows = new Map(file.rows.map((row) => [row, readRow(row, file, standing, today)]));
+  const blankPurpose = blankPurposes(file);
+  const read: ReadRows = new Map(
+    file.rows.map((row) => [row, readRow(row, file, blankPurpose, standing, today)]),
+  );
   withShares(read, file);
   withRowIds(read, file);
   withUnnamedApart(read, file);
+  withEqualApart(read, file);
   return read;
 }
 
 const namingFields: readonly (string | null)[] = ['beneficiary', 'funder', 'territory'];
+
+/** The filled columns whose heading suggests something other than a grant. */
+const termColumns = memoize(({ choices, rows }: ImportFile): ColumnChoice[] =>
+  choices.columns.filter(
+    ({ field, heading, index }) =>
+      (suggestsOtherKind(heading) || (field === null && namesLoanTerm(heading))) &&
+      rows.some((row) => row.texts[index]),
+  ),
+);
 
 /** The question to ask about a row without an instrument. Null if nothing in the file suggests anything but a grant. */
 function instrumentQuestion({ cells, purpose }: AwardRow, file: ImportFile): ImportQuestion | null {
@@ -244,11 +344,7 @@ function instrumentQuestion({ cells, purpose }: AwardRow, file: ImportFile): Imp
   const doubtful = [purpose, amountHeading, ...own].find(suggestsOtherKind);
   if (doubtful !== undefined || file.has('instrument')) return rowQuestions.instrument(doubtful);
   if (/subvention|grant(?!ed)/i.test(amountHeading)) return null;
-  const terms = columns.filter(
-    ({ field, heading, index }) =>
-      (suggestsOtherKind(heading) || (field === null && namesLoanTerm(heading))) &&
-      file.rows.some((row) => textOf(row, index) !== ''),
-  );
+  const terms = termColumns(file);
   if (terms.length > 0)
     return rowQuestions.instrumentByColumns(
       terms.map((one) => one.heading),

@@ -139,7 +139,7 @@ export function sumOf(moves: readonly Move[], kind: Move['kind']): Cents {
   return moves.reduce((sum, one) => (one.kind === kind ? sum + one.cents : sum), 0n);
 }
 
-/** What moved on one account, by day. */
+/** What moved on one account, by day. `addMovement` keeps the days in order. */
 export type Movements = Map<string, Cents>;
 
 export interface Room {
@@ -157,15 +157,21 @@ export interface AwardRoom {
 export function roomOn(movements: Movements, day: string): Cents {
   let balance = 0n;
   let lowest: Cents | null = null;
-  for (const one of [...new Set([day, ...movements.keys()])].sort()) {
-    balance += movements.get(one) ?? 0n;
-    if (one >= day && (lowest === null || balance < lowest)) lowest = balance;
+  for (const [one, cents] of movements) {
+    if (one > day && (lowest === null || balance < lowest)) lowest = balance;
+    balance += cents;
   }
-  return lowest ?? 0n;
+  return lowest === null || balance < lowest ? balance : lowest;
 }
 
 export function addMovement(movements: Movements | undefined, day: string, cents: Cents): void {
-  movements?.set(day, (movements.get(day) ?? 0n) + cents);
+  if (!movements) return;
+  const later = movements.has(day) ? [] : [...movements].filter(([one]) => one > day);
+  movements.set(day, (movements.get(day) ?? 0n) + cents);
+  for (const [one, moved] of later) {
+    movements.delete(one);
+    movements.set(one, moved);
+  }
 }
 
 const shortages = {

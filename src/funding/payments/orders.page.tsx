@@ -169,7 +169,12 @@ export const prepareForm = actScreens({
     const accounts = await readAccounts(visit, [tranche.award]);
     const next = await nextTranche(visit, all, tranche);
     const nextPath = next && `${paymentsPath}/tranches/${next.id}`;
-    return { ...tranche, accounts, nextPath, cents: tranche.balances.payable || tranche.cents };
+    return {
+      ...tranche,
+      accounts,
+      nextPath,
+      cents: tranche.balances.payable || tranche.cents - tranche.released,
+    };
   },
   page: (visit, tranche) => ({
     ...about(visit, 'prepare', tranche, trancheObstacle(tranche, tranche.award)),

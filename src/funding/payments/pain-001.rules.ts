@@ -8,7 +8,14 @@ import { sepaName, sepaText } from '../model/sepa-text.rules.ts';
 
 // Beyond the European Economic Area a transfer carries the payer's address (regulation (EU) 2023/1113, art. 4 and 5), which is not kept.
 const area = /^(AT|BE|BG|CY|CZ|DE|DK|EE|ES|FI|FR|GR|HR|HU|IE|IS|IT|LI|LT|LU|LV|MT|NL|NO|PL|PT|RO|SE|SI|SK)/;
+// The banks of New Caledonia, French Polynesia and Wallis and Futuna give IBANs in FR, but are outside SEPA (CFONB, « L'euro et les
+// territoires du Pacifique »). They are known by their bank code.
+const pacific = /^FR\d\d(11408|12149|12239|14158|14168|14889|17469|17499|17939|18319)/;
 const transferMax = 999_999_999_99n;
+
+function isReachable(iban: string | null): boolean {
+  return iban !== null && area.test(iban) && !pacific.test(iban);
+}
 
 /** Why a SEPA file cannot carry this order; null when it can. */
 export function transferObstacle({
@@ -17,7 +24,7 @@ export function transferObstacle({
   award,
 }: Order): 'byHand' | 'holderName' | 'funderName' | null {
   const { funder } = award.call.envelope;
-  if (!area.test(account.iban ?? '') || !area.test(funder.iban ?? '') || cents > transferMax) return 'byHand';
+  if (!isReachable(account.iban) || !isReachable(funder.iban) || cents > transferMax) return 'byHand';
   if (sepaName(holderOf(account, award)) === '') return 'holderName';
   return sepaName(funder.name) === '' ? 'funderName' : null;
 }

@@ -118,7 +118,7 @@ onPeople(
     assert.match(await published('tableau.csv'), /paid_eur,repaid_eur\s.*,15000\.00,4200\.00\s/s);
     assert.match(await published('exports/scdl-subventions-repetition.csv?seuil=aucun'), /,15000\.00,/);
     const [grant] = JSON.parse(await published('exports/360giving-repetition.json')).grants;
-    assert.deepEqual([grant.amountAwarded, grant.amountDisbursed], [15_000, 10_800]);
+    assert.deepEqual([grant.amountAwarded, grant.amountDisbursed], [15_000, 15_000]);
     assert.match(await published('exports/iati-repetition.xml'), />-4200\.00</);
     closed.shows(totalNames.finalAid, totalMeanings.repaid);
     (await anybody.get(`/financements/appels/${events}`)).shows(totalNames.finalAid);

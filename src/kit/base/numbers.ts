@@ -37,3 +37,10 @@ export function formatBytes(bytes: number, lang: Lang): string {
 export function formatShare(hundredths: number, lang: Lang): string {
   return `${formatNumber(hundredths / 100, lang)}${lang === 'fr' ? '\u00a0' : ''}%`;
 }
+
+/** A share as a percentage, to the nearest. It reads 0 only for nothing, and 100 only for the whole. */
+export function roundedPercent(share: number, decimals: number): number {
+  const whole = 100 * 10 ** decimals;
+  const nearest = Math.round(Number((share * whole).toFixed(6)));
+  return (share > 0 && share < 1 ? Math.min(Math.max(nearest, 1), whole - 1) : nearest) / 10 ** decimals;
+}

@@ -40,8 +40,9 @@ export function QuestionField({
     hint,
     state: { ...state, values: { [name]: answer ?? unanswered } },
   };
+  const typed = { ...state, values: { [name]: answer ?? '' } };
+  if (question.isText) return <TextField {...common} state={typed} sentences={{}} />;
   if (question.isDay) {
-    const typed = { ...state, values: { [name]: answer ?? '' } };
     return <TextField {...common} state={typed} sentences={{}} type="date" width="short" />;
   }
   if (choices.length <= radiosMax)

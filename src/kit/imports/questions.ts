@@ -1,6 +1,7 @@
 // What an import asks about a file, and where the answers come from.
 import type { Said } from '../base/i18n.ts';
 import { sha256 } from '../base/ids.ts';
+import { tidyValue } from '../base/text.ts';
 import { isPlainDate } from '../dates/calendar.ts';
 import { parseDate } from '../dates/parse-date.ts';
 import type { Form } from '../http/form.ts';
@@ -21,6 +22,8 @@ export interface ImportQuestion {
   readonly options: readonly ValueOption[];
   /** The answer is a day to type, given as YYYY-MM-DD. There are then no options. */
   readonly isDay?: boolean;
+  /** The answer is a text to type. There are then no options. */
+  readonly isText?: boolean;
   /** Preselected. Never an answer that commits money, a seat or a payment. */
   readonly suggested?: string | undefined;
   /** The suggestion is no guess, so the question is folded with those already answered. */
@@ -65,6 +68,12 @@ function dayOf(typed = ''): string | undefined {
   return read.ok && isPlainDate(read.value) ? read.value : undefined;
 }
 
+function readAnswer({ isDay, isText, options }: ImportQuestion, given?: string): string | undefined {
+  if (isDay) return dayOf(given);
+  if (isText) return tidyValue(given ?? '') || undefined;
+  return options.find((one) => one.value === given)?.value;
+}
+
 const examplesMax = 5;
 
 /** The questions of one file. An answer comes from the form, else from this file's stored choices, else from the last file's. */
@@ -103,10 +112,8 @@ export class Questions {
       question.remembered ? this.#earlier[name] : undefined,
       this.#form?.text(shownField).split(' ').includes(name) === false ? question.ifNotShown : undefined,
     ]
-      .map((answer) => (question.isDay ? dayOf(answer) : answer))
-      .find((answer) =>
-        question.isDay ? answer !== undefined : options.some((one) => one.value === answer),
-      );
+      .map((answer) => readAnswer(question, answer))
+      .find((answer) => answer !== undefined);
     const isSuggested =
       given === undefined ? suggested !== undefined && !question.isFolded : given === carried;
     return { ...question, answer: given ?? suggested, isSuggested, examples: [], count: 0 };

@@ -217,7 +217,7 @@ class StoredImportPages<Place, Source, Item, Event> {
       act: (visit, { place }, sent) => this.#start(visit, place, sent),
       next: (id, _, { place }) => `${spec.path(place)}/${id}/colonnes`,
       refusals: this.#refusals,
-      files: { ...tableUpload, maxBytes: 2_000_000 },
+      files: { ...tableUpload, maxBytes: 10_000_000 },
       fileField: 'file',
     });
   }

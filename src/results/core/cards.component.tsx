@@ -1,6 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { untranslated } from '#kit/base/i18n.ts';
-import { formatNumber } from '#kit/base/numbers.ts';
+import { formatNumber, roundedPercent } from '#kit/base/numbers.ts';
 import { isOffered } from '#kit/context/areas.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import {
@@ -91,8 +91,7 @@ function FigureList({ visit, figures }: Props): VNode {
 function PaidShare({ visit: { lang }, card }: { readonly visit: Visit; readonly card: Card }): VNode | null {
   const paid = paidShare(card);
   if (!paid || card.figures[0]?.key !== paid.of) return null;
-  // Rounded down, so that it reads 100 only when all is paid.
-  const percent = Math.floor(Number((paid.share * 1000).toFixed(6))) / 10;
+  const percent = roundedPercent(paid.share, 1);
   return (
     <p>
       <ShareBar share={paid.share} />

@@ -1,8 +1,9 @@
 // A fund's awards with their progress, and their results. All of it is public.
+
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatShortAmount } from '#kit/base/money.ts';
-import { formatNumber, formatShare } from '#kit/base/numbers.ts';
+import { formatNumber, formatShare, roundedPercent } from '#kit/base/numbers.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
@@ -70,8 +71,7 @@ export function AwardsCard({ visit, awards, day, allHref }: Props & { readonly a
   const shown = largestFirst(current.length > 0 ? current : standing).slice(0, shownMax);
   const row = (award: Award): CardRow => {
     const { committed, paid } = awardTotals(award);
-    // Rounded down, so that 100 % means paid in full.
-    const share = formatShare(Number((paid * 100n) / committed) * 100, lang);
+    const share = formatShare(roundedPercent(Number(paid) / Number(committed), 0) * 100, lang);
     return {
       text: presentName(award),
       href: visit.href(applicationPath(award.id)),
