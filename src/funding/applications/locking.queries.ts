@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import { prepared } from '#kit/db/connection.ts';
 import { type ReadDb, readOnly, sendAhead, type Tx } from '#kit/db/database.ts';
+import { awaitingRegime } from '../beneficiaries/regime.queries.ts';
 import type { RelatedAccount } from '../model/account-check.rules.ts';
 import { awaitingDecision } from '../model/amendment.rules.ts';
 import { type Application, type Award, isAward } from '../model/application.rules.ts';
@@ -9,7 +10,6 @@ import type { Order } from '../model/order.rules.ts';
 import { readRelatedAccounts } from './accounts.queries.ts';
 import { readOrders } from './orders.queries.ts';
 import { countedIds, countedTogether } from './queries.ts';
-import { awaitingRegime } from './regime.queries.ts';
 import { readSequels } from './rows.queries.ts';
 
 /** An application as it is once nobody else can act on it, and the means to read more. Nothing here can write. */

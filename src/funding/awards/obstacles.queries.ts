@@ -1,7 +1,7 @@
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { countedWith } from '../applications/queries.ts';
-import { awaitingRegime } from '../applications/regime.queries.ts';
+import { awaitingRegime } from '../beneficiaries/regime.queries.ts';
 import { type CeilingRefusal, ceilingsPassed } from '../calls/ceilings.rules.ts';
 import { favourableVote } from '../committee/queries.ts';
 import { balancesOn } from '../ledger/entries.queries.ts';
