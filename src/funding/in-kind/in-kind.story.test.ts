@@ -98,7 +98,7 @@ story(
     };
     assert.equal((await send(operator, { ...valued, beneficiaryRna: '380475558' })).status, 422);
     assert.equal((await send(operator, { ...valued, beneficiaryRna: 'w 000000001' })).status, 303);
-    const file = await world.visitor().download('/financements/exports/scdl-subventions.csv?livres=reels');
+    const file = await world.visitor().download('/financements/exports/scdl-subventions.csv');
     assert.match(file.toString(), /Association,,W000000001,Une halle,30000\.00,aide en nature/);
   },
 );

@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { decimalEuros, formatAmount, sumCents } from '#kit/base/money.ts';
 import { formatShortDate } from '#kit/dates/partial-date.ts';
 import { worded } from '#kit/http/objection.ts';
+import { fictitiousSiret } from '../../../test/harness/fictitious-numbers.ts';
 import { events } from '../../../test/harness/funding-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { sampleLives } from '../../../test/harness/random-life.ts';
@@ -142,7 +143,7 @@ async function assertPapers(world: World, award: Application, payments: readonly
       payments,
     );
 
-  const { grants } = JSON.parse(await read('/financements/exports/360giving.json'));
+  const { grants } = JSON.parse(await read('/financements/exports/360giving-repetition.json'));
   const grant = grants.find((one: { id: string }) => one.id.endsWith(award.id));
   assert.equal(grant.amountDisbursed, Number(totalOf(payments)) / 100);
   assert.deepEqual(
@@ -154,7 +155,7 @@ async function assertPapers(world: World, award: Application, payments: readonly
   );
   assert.equal(JSON.parse(await read(`/api/v1/awards/${award.id}`)).paidCents, Number(totalOf(payments)));
   const rows: Record<string, string>[] = parse(
-    await read('/financements/exports/scdl-subventions.csv?seuil=aucun'),
+    await read('/financements/exports/scdl-subventions-repetition.csv?seuil=aucun'),
     { columns: true },
   );
   const [from = '', to = from] =
@@ -174,7 +175,7 @@ onPeople('every amount and day shown as paid is a stored payment, or a sum of th
       title: `Histoire${rank}x`,
       instrument: 'grant',
     } as const;
-    const says = { cost: '45 000' };
+    const says = { cost: '45 000', siret: fictitiousSiret(100 + rank) };
     const id = await rehearseProject(stage, {
       ...project,
       tranches: [6000, 6000],
