@@ -35,7 +35,13 @@ function leavingOut(columns: SeenPage): Fields {
 
 /** Days come first, what is doubtful is left out, no company is created, and the file replaces no other. */
 export async function importFacts(lead: Visitor, text: string, fields: Fields = {}): Promise<SeenPage> {
-  const answers = { dates: 'day-first', newCompanies: 'no', replaces: 'none', ...fields };
+  const answers = {
+    dates: 'day-first',
+    newCompanies: 'no',
+    replaces: 'none',
+    smallRounds: 'keep',
+    ...fields,
+  };
   const sent = await sendFacts(lead, text, answers);
   const preview = sent.path.includes('/colonnes')
     ? await checkColumns(lead, sent, { ...leavingOut(sent), ...answers })

@@ -59,3 +59,8 @@ export function earliestDay(date: PartialDate): string {
   const [year, month = '01', day = '01'] = date.split('-');
   return `${year}-${month}-${day}`;
 }
+
+/** Whether `date` agrees with `other` and says less, as 2018 does beside November 2018. */
+export function isVaguerDate(date: PartialDate, other: PartialDate): boolean {
+  return other.startsWith(`${date}-`);
+}

@@ -14,6 +14,7 @@ import { isSummaryRow } from '../tables/layout.ts';
 import { type SheetHead, storeSheets } from '../tables/read-sheets.ts';
 import { isAboutHeader, sentColumns } from './answers.ts';
 import { importRows, whyUnread } from './cells.ts';
+import { firstRowField } from './first-row.ts';
 import { settledRefusals } from './mail-refusals/consent.ts';
 import { refusalWords } from './mail-refusals/messages.ts';
 import type { MailRefusal } from './mail-refusals/rows.ts';
@@ -24,7 +25,7 @@ import { headerOf, headingsOf, likeness, proposeColumns, sheetOf } from './propo
 import { hasColumns, openFaults, type Review, reviewChoices } from './review.ts';
 import { type ChosenRow, type ChosenRows, readRows } from './rows.ts';
 import type { ImportFile, ImportPlan, ImportResult, ImportSpec } from './spec.ts';
-import type { Choices } from './target.ts';
+import { type Choices, noHeader } from './target.ts';
 import { textsAround } from './units.ts';
 
 export interface Draft<Open> {
@@ -48,6 +49,7 @@ function askedReading(visit: Visit, made: Choices | null, form?: Form): { sheet?
   const asked = (name: string): string | undefined =>
     form ? form.values[name] : (visit.url.searchParams.get(name) ?? undefined);
   const sheet = asked('feuille') ?? made?.sheet;
+  if (asked(firstRowField) === 'data') return { sheet, line: noHeader };
   const line = (asked('depuis') || sheet) === sheet ? Number(asked('entete')) : 0;
   return { sheet, line: line || (made && made.sheet === sheet ? made.headerLine : undefined) };
 }

@@ -61,6 +61,14 @@ export function reducedField(target: ImportTarget, written: string): string | nu
   return keys.map((key) => known.get(key)).find(Boolean) ?? null;
 }
 
+const otherThing =
+  /^(?:moyens?|modes?|types?|statuts?|etat|categories?|secteurs?|domaines?|activites?|commentaires?|remarques?|observations?|notes?|fonction|poste|paiement|reglement|pays|region|departement|ville|commune|adresse|stade|taille|origine|civilite)\b|\b(?:method|type|status|category|sector|industry|comments?|notes?|payment|country|city|town|address|stage|size)$/;
+
+/** Whether a heading says that its column holds something else than the names of people or organisations. */
+export function namesOtherThing(heading: string): boolean {
+  return otherThing.test(wordsOf(heading).join(' '));
+}
+
 /** Ticks are no name, date or amount, whatever the heading says. */
 function contradicts({ holds, type }: TargetField, cells: readonly string[]): boolean {
   if (holds === 'name') return (['yes-no', 'email', 'date'] as const).some((kind) => mostly(kind, cells));
@@ -119,7 +127,12 @@ function withFitting(
     .sort((a, b) => b.score - a.score || a.index - b.index);
   for (const { field, index } of candidates)
     if (fields[index] === null && isWanted(field)) fields[index] = field.name;
-  return fields;
+  // The next best column would be a guess too, so the name is asked for.
+  const isMistaken = (field: string | null, index: number): boolean =>
+    named[index] === null &&
+    fieldOf(target, { field })?.holds === 'name' &&
+    namesOtherThing(headings[index] ?? '');
+  return fields.map((field, index) => (isMistaken(field, index) ? null : field));
 }
 
 function withUnitColumns(

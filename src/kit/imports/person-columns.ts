@@ -1,12 +1,12 @@
 // The columns that name a person in a team's spreadsheet, or in an export of memberships or tickets.
 import { isEmail } from '../base/email.ts';
 import type { Said } from '../base/i18n.ts';
-import { bareAddress } from '../base/pasted-address.ts';
+import { addressWords, bareAddress, holdsSeveralAddresses } from '../base/pasted-address.ts';
 import type { SheetRow } from '../tables/sheet.ts';
 import type { ImportRow } from './cells.ts';
 import { mostly, samplesOf } from './column-values.ts';
 import { personWords } from './messages.ts';
-import { fullName, nameKey } from './person-names.ts';
+import { fullName, nameKey, spellsName } from './person-names.ts';
 import { headingWords } from './status-words.ts';
 import type { TargetField } from './target.ts';
 
@@ -200,9 +200,16 @@ export function personOf(row: Pick<ImportRow, 'cell' | 'all'>): Person {
     row.cell('email') || (nameKey(name) === nameKey(payer) ? bareAddress(row.cell('payerEmail')) : '');
   return {
     name: name || null,
-    email: email.toLowerCase() || null,
+    email: (holdsSeveralAddresses(email) ? addressesOf(email, name)[0] : email.toLowerCase()) || null,
     organisation: row.cell('organisation') || null,
   };
+}
+
+/** The addresses of a cell, in lower case. Of several, one that spells `name` comes first. They may not be valid. */
+export function addressesOf(cell: string, name: string): string[] {
+  if (!holdsSeveralAddresses(cell)) return cell === '' ? [] : [bareAddress(cell).toLowerCase()];
+  const isTheirs = (email: string): number => Number(name !== '' && spellsName(email, name));
+  return addressWords(cell).toSorted((a, b) => isTheirs(b) - isTheirs(a));
 }
 
 const textMax = 256;

@@ -58,7 +58,17 @@ export function headerOf(target: ImportTarget, { head }: SheetHead, asked?: numb
   );
   const known = knownCount(cells, knownBy(target));
   if (cells.some((cell) => isAddressCell(cell, known))) return noHeader;
-  return (isData && known < 2) || (known === 0 && isLikeRows(cells, below)) ? noHeader : line;
+  const others = below.filter((row) => !isPrintedAgain(cells, row));
+  // « Start-up » is a known heading, but not above other cells that say it too.
+  const unrepeated = cells.filter((cell, index) => !samplesOf(others, index).includes(cell));
+  const isUnknown = knownCount(unrepeated, knownBy(target)) === 0;
+  return (isData && known < 2) || (isUnknown && isLikeRows(cells, others)) ? noHeader : line;
+}
+
+/** A printed list repeats its whole header, with another page number at most. */
+function isPrintedAgain(header: readonly string[], { cells }: SheetRow): boolean {
+  const [one, other] = [header, cells].map((row) => row.join('').replace(/\d/g, ''));
+  return cells[0] === header[0] && one === other;
 }
 
 /** A heading may quote an address as an example, but it is never one. `known` counts the row's known headings. */
@@ -67,15 +77,13 @@ function isAddressCell(cell: string, known: number): boolean {
   return known === 0 || mostly('email', [bareAddress(cell)]) || holdsSeveralAddresses(cell);
 }
 
-/** Whether a row has a year or a date above others, or a word that comes again in its column. */
-function isLikeRows(cells: readonly string[], below: readonly SheetRow[]): boolean {
-  // A printed list repeats its whole header.
-  const others = below.filter((row) => row.cells[0] !== cells[0]);
+/** Whether a row has a year, a date or a number above others, or a word that comes again in its column. */
+function isLikeRows(cells: readonly string[], others: readonly SheetRow[]): boolean {
   return cells.some((cell, index) => {
     const column = samplesOf(others, index);
     const isDated = (['year', 'date'] as const).some((kind) => mostly(kind, [cell]) && mostly(kind, column));
-    const isRepeated = mostly('name', [cell]) && column.includes(cell) && new Set(column).size > 1;
-    return isDated || isRepeated;
+    const isNumber = mostly('number', [cell]) && !mostly('year', [cell]) && mostly('number', column);
+    return isDated || isNumber || (mostly('name', [cell]) && column.includes(cell));
   });
 }
 

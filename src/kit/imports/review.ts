@@ -15,6 +15,7 @@ import {
   askUnreadColumns,
   doubleQuestion,
 } from './doubts.ts';
+import { askFirstRow } from './first-row.ts';
 import { guessFields } from './guess.ts';
 import { mailRefusalField, withMailRefusals } from './mail-refusals/columns.ts';
 import { choiceFaultWords } from './messages.ts';
@@ -24,6 +25,7 @@ import { withoutImplausibleUnits } from './plausible-units.ts';
 import { likeness, sampleRows, withUnit } from './propose.ts';
 import { Questions, skipsPage } from './questions.ts';
 import { type ChosenRows, rowFilter } from './rows.ts';
+import { withServedColumns } from './shared-columns.ts';
 import { withSuggestions } from './suggestions.ts';
 import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from './target.ts';
 import { textsAround } from './units.ts';
@@ -166,6 +168,8 @@ export async function reviewChoices(
   const headings = chosen.columns.map((one) => one.heading);
   const sameList = earlier.find((one) => one.target === target.name && likeness(headings, one) === 1);
   const questions = new Questions(form, made?.answers, sameList?.answers, carried);
+  const isHeaderGiven = skipsPage(form) && Boolean(form?.text('entete'));
+  if (!isHeaderGiven) faults.push(...askFirstRow(target, sheet, chosen.headerLine, questions.ask));
   const data = await rows.where(
     (row) => !row.hidden && !row.ragged && !row.isTitle && !isSummaryRow(row.cells),
   );
@@ -176,7 +180,8 @@ export async function reviewChoices(
     form,
     answers,
   );
-  const settled = target.settle?.(fields, data, questions.ask) ?? fields;
+  const served = withServedColumns(target, fields, data, questions.ask);
+  const settled = target.settle?.(served, data, questions.ask) ?? served;
   const columns = await askNotation(target, withoutImplausibleUnits(settled), all, questions.ask);
   const answered = { ...chosen, columns, answers: { ...chosen.answers, ...questions.answers() } };
   const found = await unknownValues(target, answered, data, (value) =>

@@ -126,15 +126,20 @@ export function cellWriter(target: ImportTarget, { columns }: Choices): (row: Ch
   const units = columns.filter((_, index) => types[index] === 'unit');
   const keys = columns.map((column) => plainWords(column.heading));
   const precisions = keys.map((key) => keys.indexOf(`${key} precision`));
+  const isIdle = columns.map(({ serves, index }) => serves?.every((at) => at !== index && !types[at]));
   return (row) => {
-    const rowUnit = units
-      .map(({ index }) => row.cells[index] ?? '')
-      .join(' ')
-      .trim();
+    const unitOf = (amount: number): string =>
+      units
+        .filter(({ serves }) => serves?.includes(amount) ?? true)
+        .map(({ index }) => row.cells[index] ?? '')
+        .join(' ')
+        .trim();
     const cells = row.cells.map((written, index) => {
       const { field = null, power, currency, notation } = columns[index] ?? {};
       const type = types[index];
       if (field === null) return written;
+      // It describes only columns that are not read.
+      if (isIdle[index]) return '';
       const full = fields[index]?.isRecent ? withCentury(written) : written;
       const cell = row.decimals?.includes(index) ? written : inNotation(full, notation);
       if (type === 'date') return atPrecision(cell, row.cells[precisions[index] ?? -1]);
@@ -145,7 +150,7 @@ export function cellWriter(target: ImportTarget, { columns }: Choices): (row: Ch
       const number = isDoubtful ? cell.replace(/\.\d{3}\b/, '$&0') : cell;
       if (type === 'number') return number;
       const unit = { power: power ?? 0, currency: currency ?? 'EUR' };
-      const amount = withOwnUnit(withNamedFrancs(number, unit), unit, row.units?.[index], rowUnit);
+      const amount = withOwnUnit(withNamedFrancs(number, unit), unit, row.units?.[index], unitOf(index));
       return target.needsEuros ? writtenInEuros(amount, unit) : amount;
     });
     return { ...row, cells };

@@ -11,6 +11,7 @@ import type { FormRefusal } from '../forms/faults.ts';
 import type { Visit } from '../http/visit.ts';
 import type { ImportRow } from './cells.ts';
 import type { MailRefusal } from './mail-refusals/rows.ts';
+import type { Subscribed } from './mail-refusals/subscribed-since.ts';
 import type { PreviewRow } from './preview-rows.tsx';
 import type { PreviewTotal } from './preview-totals.tsx';
 import type { Ask } from './questions.ts';
@@ -73,8 +74,8 @@ export interface ImportSpec<Place, Open extends { readonly place: Place }, Item,
   /** For a target that has `mailRefusalField`. */
   readonly mailRefusals?: {
     unrecorded(ctx: Ctx, refusals: readonly MailRefusal[]): Promise<MailRefusal[]>;
-    /** By address, the names of those who subscribe. */
-    subscribed(ctx: Ctx, emails: readonly string[]): Promise<ReadonlyMap<string, string>>;
+    /** By address, those who subscribe. */
+    subscribed(ctx: Ctx, emails: readonly string[]): Promise<ReadonlyMap<string, Subscribed>>;
     store(tx: Tx, ctx: Ctx, refusals: readonly MailRefusal[], importId: string): Promise<void>;
   };
   /** Throws `Stop` for whoever may not. */

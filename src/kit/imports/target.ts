@@ -28,7 +28,11 @@ export interface Suggestion {
 /** For a field that understands most values by itself. The page sums them up, and asks about a few doubtful ones. */
 export interface Suggester {
   /** One for each of the file's values, in their order. */
-  suggest(values: readonly { readonly text: string; readonly count: number }[]): Suggestion[];
+  suggest(
+    values: readonly { readonly text: string; readonly count: number; readonly isRepeated?: boolean }[],
+  ): Suggestion[];
+  /** A value that a column of one of these fields also gives, such as a town among tags, is marked `isRepeated`. */
+  readonly otherFields?: readonly string[];
   /** Whether this piece of a cell is a value by itself. */
   standsAlone(piece: string): boolean;
   /** What an option chosen for an earlier file is now, if it still holds. */
@@ -90,6 +94,8 @@ export interface TargetField {
   readonly isWhole?: boolean;
   /** For an amount whose column may also hold counts: tells the rows where it is one. */
   isAmountIn?(row: SheetRow): boolean;
+  /** It is the year of this record. Beside a company's figures, the page asks which of them it dates. */
+  readonly yearOf?: Said;
   /** Several columns may hold it. */
   readonly repeats?: boolean;
   /** Choosing it creates a field named after the heading, which the next file then fills. */
@@ -149,6 +155,8 @@ export interface ColumnChoice {
   readonly hasPacificFrancs?: boolean;
   /** The unit was chosen for a file that states none, so it is suggested for the next one. */
   readonly unitGiven?: boolean;
+  /** For a column of units or of years that does not describe the whole row: the indexes of the columns that it does, with its own if it also dates the record. */
+  readonly serves?: readonly number[] | undefined;
   /** Given for this column alone, by a program. */
   readonly dateOrder?: DateOrder;
   /** How its ambiguous dates or numbers are read, as the file shows or as was answered. */

@@ -1,4 +1,4 @@
-import { mapWithPauses, type Sequence, withPauses } from '../base/sequence.ts';
+import { mapWithPauses, type Sequence, withFewerRepeats, withPauses } from '../base/sequence.ts';
 import { plainWords, tidyValue } from '../base/text.ts';
 import { TextCounts } from '../base/text-counts.ts';
 import { CompactList } from '../files/compact-list.ts';
@@ -20,6 +20,8 @@ export interface UnknownValue {
   readonly key: string;
   readonly text: string;
   readonly count: number;
+  /** One of its suggester's `otherFields` has it too. */
+  readonly isRepeated?: boolean;
   readonly suggestion?: Suggestion;
   /** For a value with a suggestion: whether the page shows its menu. */
   readonly isAsked?: boolean;
@@ -54,9 +56,28 @@ export async function unknownValues(
       .map(withoutPageLinks)
       .filter((cell) => cell !== notCalculated && cell !== column.heading);
     const found = await unknownIn(cells, vocabulary, (key) => isAnswered({ column: column.index, key }));
-    return found.map((value) => ({ column: column.index, ...value }));
+    const others = columns.filter(({ field }) => vocabulary.suggester?.otherFields?.includes(field ?? ''));
+    const repeated = await keysAmong(found, others, rows);
+    return found.map((value) => ({
+      column: column.index,
+      ...value,
+      ...(repeated.has(value.key) && { isRepeated: true }),
+    }));
   });
   return byColumn.flat();
+}
+
+/** The keys of the values that these columns hold, alone or as the part of an address. */
+async function keysAmong(
+  values: readonly CountedValue[],
+  columns: readonly ColumnChoice[],
+  rows: StoredRows,
+): Promise<Set<string>> {
+  const [keys, found] = [new Set(values.map(({ key }) => key)), new Set<string>()];
+  for (const { index } of keys.size > 0 ? columns : [])
+    for await (const cell of withPauses(withFewerRepeats(rows.filled(index))))
+      for (const key of cell.split(/[,(\n]|\d{5}/).map(plainWords)) if (keys.has(key)) found.add(key);
+  return found;
 }
 
 /** A column of free text may have millions of different values, so they are counted without being held in memory. */

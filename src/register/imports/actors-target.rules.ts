@@ -2,7 +2,7 @@ import { hasFixedRate } from '#kit/base/currency.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { withFewerRepeats } from '#kit/base/sequence.ts';
 import { mostly, samplesOf } from '#kit/imports/column-values.ts';
-import { reducedField } from '#kit/imports/guess.ts';
+import { namesOtherThing, reducedField } from '#kit/imports/guess.ts';
 import { mailRefusalField } from '#kit/imports/mail-refusals/columns.ts';
 import { yearsOfHeading } from '#kit/imports/periods.ts';
 import type { Ask } from '#kit/imports/questions.ts';
@@ -22,6 +22,7 @@ import type { Field } from '../fields/field.rules.ts';
 import { companyKinds } from '../figure-data/fact.rules.ts';
 import { raisedToDateCode } from '../figure-data/figures.rules.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
+import { isMethod } from '../memberships/payment-words.rules.ts';
 import {
   fieldHeadings,
   fieldOfHeading,
@@ -38,7 +39,7 @@ import { contactColumns, holdsPeople, namesColleagues, namesContacts } from './c
 import { duesFields, duesPrefix, isDuesColumn, withDuesColumns } from './dues/columns.rules.ts';
 import { isAboutBuyer } from './facts/acquisitions.rules.ts';
 import { suggestedKind } from './kinds/words.rules.ts';
-import { keptAddress } from './new-columns.rules.ts';
+import { keptAddress, withAddressKept } from './new-columns.rules.ts';
 import { ownOf, ownTargetFields } from './own-columns.rules.ts';
 import { termVocabulary } from './own-terms.rules.ts';
 import { type PlacedColumn, withPlaceRoles } from './places/columns.rules.ts';
@@ -75,7 +76,8 @@ function nameColumn(fields: Fields, headings: readonly string[], rows: readonly 
     const isCode =
       mostly('website', cells) || cells.every((cell) => /^\p{L}{0,5}[ _-]?\d{2}[\d-]*$/u.test(cell));
     const isNames = isShort && isFilled && !isCode && mostly('name', cells);
-    return fields[index] === null && isNames && !holdsPeople(heading, rows, index) ? [index] : [];
+    const isOther = namesOtherThing(heading) || cells.every(isMethod) || holdsPeople(heading, rows, index);
+    return fields[index] === null && isNames && !isOther ? [index] : [];
   });
   const namesCompany =
     /\b(?:start ?ups?|entreprises?|societes?|compan(?:y|ies)|structures?|pousse|boite|venture)\b/;
@@ -303,7 +305,7 @@ export function actorsTarget(terms: TerritoryTerms): ImportTarget {
   };
   const address: TargetField = {
     name: keptAddress,
-    label: { fr: 'Commune, et adresse privée (à créer)', en: 'Town, and private address (new)' },
+    label: { fr: 'Commune, et adresse privée', en: 'Town, and private address' },
     repeats: true,
     creates: true,
   };
@@ -331,7 +333,8 @@ export function actorsTarget(terms: TerritoryTerms): ImportTarget {
     settle: (columns, rows, ask) => {
       askKind(target, columns, rows, ask);
       const { thisYear, usualYear = thisYear } = terms;
-      return withListYears(withPlaceRoles(columns, rows, ask), { target, rows, thisYear, usualYear, ask });
+      const placed = withPlaceRoles(withAddressKept(target, columns), rows, ask);
+      return withListYears(placed, { target, rows, thisYear, usualYear, ask });
     },
   };
   return target;
@@ -374,6 +377,7 @@ export function mappedColumns({ columns }: { readonly columns: readonly PlacedCo
       refusals,
       isLeftOver,
       isToDate,
+      keptIn = 'column:text:new',
       year: asked,
     }) => {
       const code = isToDate ? raisedToDateCode : /^figure:(.+)/.exec(field ?? '')?.[1];
@@ -396,7 +400,7 @@ export function mappedColumns({ columns }: { readonly columns: readonly PlacedCo
         isLeftOver,
         dues: isDuesColumn({ field }) ? field?.slice(duesPrefix.length) : undefined,
         isBilingual: field === bilingualSummary.name || undefined,
-        own: ownOf(field === keptAddress ? 'column:text:new' : field),
+        own: ownOf(field === keptAddress ? keptIn : field),
       };
     },
   );

@@ -68,11 +68,13 @@ export async function earlierChoices(ctx: Reader, { id, source }: ImportNow): Pr
   ];
 }
 
-/** The keys of the private columns that an import created because no field read them, and that the team never preferred to a field. */
+/** The keys of the private columns that an import created because no field kept their values, and that the team never preferred to a field. */
 export async function leftOverColumns(ctx: Reader): Promise<string[]> {
   const { rows } = await sql<{ key: string }>`
     select one #>> '{own,key}' as key from register.import as i, jsonb_array_elements(i.columns) as one
     where i.organisation_id = ${territoryOf(ctx)} and i.state in ('applied', 'undone') and one #>> '{own,key}' is not null
-    group by 1 having bool_and((one ->> 'isLeftOver')::boolean)`.execute(ctx.db);
+    group by 1 having bool_and(coalesce((one ->> 'isLeftOver')::boolean, nullif(one ->> 'field' = 'address', false)))`.execute(
+    ctx.db,
+  );
   return rows.map(({ key }) => key);
 }

@@ -1,9 +1,11 @@
 import { present } from '#kit/base/result.ts';
+import { laterRefusalsField } from '#kit/imports/mail-refusals/subscribed-since.ts';
 import { headerOf, headingsOf, likeness, proposeColumns, sampleRows, sheetOf } from '#kit/imports/propose.ts';
 import type { Choices, ImportTarget } from '#kit/imports/target.ts';
 import type { SheetHead } from '#kit/tables/read-sheets.ts';
 import { fieldOfHeading, headingKey } from '../model/import-fields.rules.ts';
 import { duesQuestionPrefix } from './dues/columns.rules.ts';
+import { smallRoundsField } from './facts/small-rounds.rules.ts';
 import { factsTarget } from './facts-target.rules.ts';
 import { perimeterFields } from './perimeter/questions.rules.ts';
 import { correctedField, replacesField, versionsField } from './versions/replaced.rules.ts';
@@ -57,7 +59,12 @@ export function proposeChoices<Earlier extends Choices & { readonly isSameSource
   // This file may hold prospects although the last one had none, so « all public » is not carried over.
   const answers = Object.fromEntries(
     Object.entries(followed)
-      .filter(([name]) => ![replacesField, versionsField, correctedField].includes(name))
+      .filter(
+        ([name]) =>
+          ![replacesField, versionsField, correctedField, laterRefusalsField, smallRoundsField].includes(
+            name,
+          ),
+      )
       .filter(([name, answer]) => name !== 'visibility' || (isSameList && answer !== 'public'))
       .filter(([name]) => !name.startsWith(duesQuestionPrefix))
       .filter(([name]) => isSameList || !perimeterFields.includes(name)),

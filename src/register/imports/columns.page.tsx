@@ -7,13 +7,14 @@ import { type ChoiceFault, isAboutHeader, questionFault, sentColumns } from '#ki
 import { choicesPage } from '#kit/imports/choices-page.tsx';
 import { choicesSeen, undoesOtherChoices } from '#kit/imports/choices-seen.ts';
 import { samplesOf } from '#kit/imports/column-values.ts';
+import { firstRowField } from '#kit/imports/first-row.ts';
 import { choiceWords, importRefusals } from '#kit/imports/messages.ts';
 import { sampleRows } from '#kit/imports/propose.ts';
 import { skipsPage } from '#kit/imports/questions.ts';
 import { answeredChoices, type Given, hasColumns, type Review, reviewChoices } from '#kit/imports/review.ts';
 import type { ChosenRows } from '#kit/imports/rows.ts';
 import { withoutNameLinks } from '#kit/imports/rows.ts';
-import type { Choices, ImportTarget } from '#kit/imports/target.ts';
+import { type Choices, type ImportTarget, noHeader } from '#kit/imports/target.ts';
 import { progressField } from '#kit/jobs/job-request.ts';
 import { redirectProgramsTo, reportProgress } from '#kit/jobs/progress.ts';
 import { storeSheetRows } from '#kit/tables/stored-rows.ts';
@@ -26,6 +27,7 @@ import { inclusionContent, inclusionReasons } from '../model/inclusion.rules.ts'
 import { perimeterCodes } from '../places/perimeter.queries.ts';
 import { importWords } from '../sources/messages.ts';
 import { takeImportTurn } from './batches/job.page.ts';
+import { askLaterRefusals } from './changes/mail-refusals.queries.ts';
 import { isPublicFile, withOwnSlugsOnly, withPublicSources } from './changes/other-site.rules.ts';
 import { faultsOf } from './choice-faults.messages.ts';
 import { actorsTargetOf, rowsOfFile, thisYear } from './choices.actions.ts';
@@ -123,7 +125,7 @@ async function reviewList(
     file.target === factsTarget
       ? await askAboutFacts(read, thisYear(ctx), await actorFinder(ctx), !form, await townContext(ctx))
       : undefined;
-  const review = await askReplaced(ctx, one, facts ?? read);
+  const review = await askReplaced(ctx, one, facts ?? (await askLaterRefusals(ctx, read)));
   if (!facts) {
     await askWhoCounts(review);
     askLinkTargets(review);
@@ -270,7 +272,8 @@ export const postColumns: Screen = async (visit) => {
   const form = await visit.form();
   const target = form.text('contenu') === factsTarget.name ? factsTarget : actors;
   const sheetName = form.text('feuille');
-  const line = (form.text('depuis') || sheetName) === sheetName ? Number(form.text('entete')) : 0;
+  const sentLine = form.text(firstRowField) === 'data' ? noHeader : Number(form.text('entete'));
+  const line = (form.text('depuis') || sheetName) === sheetName ? sentLine : 0;
   const { sheet, choices: proposed } = proposeChoices(target, one.seen.sheets, {
     sheet: sheetName,
     headerLine: line,

@@ -1,4 +1,5 @@
 // What a file of facts is asked beyond its columns: its type, its year, its amounts, and which company a name means.
+
 import type { Said } from '#kit/base/i18n.ts';
 import { withPauses } from '#kit/base/sequence.ts';
 import { tidyValue } from '#kit/base/text.ts';
@@ -29,6 +30,7 @@ import {
   rowCompany,
   type TownContext,
 } from './facts/row-company.rules.ts';
+import { askSmallRounds } from './facts/small-rounds.rules.ts';
 import { askYear } from './facts/year-question.rules.ts';
 import { factsQuestions, holdsFacts } from './facts-target.rules.ts';
 import { columnsOf, locationReader } from './perimeter/questions.rules.ts';
@@ -222,6 +224,7 @@ export async function askAboutFacts(
     const isUndated = isFigure && !hasDates && yearsOfHeading(heading).length === 0;
     return isUndated ? withYear(column, thisYear, questions.ask) : column;
   });
+  await askSmallRounds({ ...review, choices: { ...choices, answers } });
   const companies = await askCompanies({ ...review, choices: { ...choices, answers } }, find, isShown, towns);
   return { ...review, companies, choices: { ...choices, columns, answers } };
 }

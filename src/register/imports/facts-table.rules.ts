@@ -18,6 +18,7 @@ import type { MappedColumn } from '../model/import-fields.rules.ts';
 import type { NotLocalCode } from '../model/import-row.rules.ts';
 import { namesBuyers } from './facts/acquisitions.rules.ts';
 import { isProfileField } from './facts/profile-fields.rules.ts';
+import { withoutSmallAmount } from './facts/small-rounds.rules.ts';
 import {
   type ColumnName,
   factsTarget,
@@ -365,7 +366,9 @@ export async function factsTable(
   const [isKept, write] = [rowFilter(choices.columns), cellWriter(factsTarget, choices)];
   const total = all.length;
   // Null for a row that is left out, so that a long run of them has its pauses too.
-  const written = all.map((row) => (notes.has(row.line) || !isKept(row) ? null : write(row)));
+  const written = all.map((row) =>
+    notes.has(row.line) || !isKept(row) ? null : withoutSmallAmount(choices, write(row)),
+  );
   const builder = new TableBuilder(choices, origins, await sizeCodeFinder(choices, written));
   let done = 0;
   for await (const row of withPauses(written)) {

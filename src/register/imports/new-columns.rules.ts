@@ -27,6 +27,7 @@ import { readLayer } from '../model/taxonomy.rules.ts';
 import { isGroupHeading } from '../table/groups/rules.ts';
 import { columnType, holdsNumbers, unitOf } from './column-types.rules.ts';
 import { raisedField, raisedToDateField } from './column-values.rules.ts';
+import type { PlacedColumn } from './places/columns.rules.ts';
 import { isHeaderAgain } from './plan-import.rules.ts';
 import { holdsLargeAmounts } from './proposals/amount-columns.rules.ts';
 import { mayBeYearly } from './proposals/figure-columns.rules.ts';
@@ -172,6 +173,20 @@ function createdFor(
   )?.name;
 }
 
+/** An address goes to the private column that an earlier import created for it, if there is one. */
+export function withAddressKept(target: ImportTarget, columns: readonly ColumnChoice[]): PlacedColumn[] {
+  const taken = new Set(columns.map(({ field }) => field));
+  const fields = target.fields.filter(
+    ({ name, fallbackFor }) => fallbackFor && name.startsWith('column:text:'),
+  );
+  return columns.map((column) => {
+    if (column.field !== keptAddress) return column;
+    const keptIn = createdFor(column, { ...target, fields }, taken, []);
+    taken.add(keptIn ?? null);
+    return { ...column, keptIn };
+  });
+}
+
 function isSecondFigure({ index, field, heading }: ColumnChoice, all: readonly ColumnChoice[]): boolean {
   const [year] = field?.startsWith('figure:') ? yearsOfHeading(heading) : [];
   return (
@@ -217,9 +232,9 @@ export async function withPrivateColumns(
       return { ...column, field: 'siret' };
     }
     if (!isNew && field !== 'address' && (await isRead(column, cells, names, context))) return column;
+    if (field === 'address' || field === keptAddress) return { ...column, field: keptAddress };
     const earlier = inEarlierColumn(column);
     if (earlier) return earlier;
-    if (field === 'address') return { ...column, field: keptAddress };
     return isNew && field !== null && mayHold(field, cells) ? column : asPrivate(column, cells);
   });
   // Without a column of links, a day of joining would date nothing.

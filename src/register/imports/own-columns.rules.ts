@@ -1,5 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { withPauses } from '#kit/base/sequence.ts';
+import { isVaguerDate } from '#kit/dates/partial-date.ts';
 import { cleanCell, isPlaceholderDate } from '#kit/fields/cells.ts';
 import { type CellValue, sameValue } from '#kit/fields/field.ts';
 import type { TargetField, Vocabulary } from '#kit/imports/target.ts';
@@ -244,8 +245,9 @@ export function withOwnValues(
       }
       const read = field.parse(textOf(column, cell, remarks));
       if (read.ok && row.line < (lastLines.get(actor)?.[at] ?? 0)) continue;
-      if (read.ok)
-        give(from, read.value, stored.get(actor)?.[field.key] ?? null, (value) => field.show(value, 'fr'));
+      const held = stored.get(actor)?.[field.key] ?? null;
+      if (read.ok && field.type === 'date' && isVaguerDate(String(read.value), String(held))) continue;
+      if (read.ok) give(from, read.value, held, (value) => field.show(value, 'fr'));
       else remarks.push({ code: 'OWN_VALUE_UNREAD', text: `${from.heading} : ${cell}`.slice(0, 120) });
     }
     const word = row.cells[kind.column?.index ?? -1] ?? '';

@@ -2,7 +2,7 @@ import type { Lang, Said } from '#kit/base/i18n.ts';
 import type { Suggester } from '#kit/imports/target.ts';
 import { domains } from '../core/vocabulary.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
-import { type Filing, fileLabels } from '../model/sector-filing.rules.ts';
+import { type Filing, fileLabels, namesArea } from '../model/sector-filing.rules.ts';
 import { isListedLabel } from '../model/sector-labels.rules.ts';
 import { sectorNames } from '../model/sector-names.rules.ts';
 import { noParent } from '../model/subdomain.rules.ts';
@@ -37,7 +37,8 @@ export function sectorSuggester({ choices, formerSectors = [] }: Field): Suggest
         text: filed.name,
       }));
     },
-    standsAlone: isListedLabel,
+    otherFields: ['commune', 'city', 'address', 'address:kept'],
+    standsAlone: (piece) => isListedLabel(piece) || namesArea(piece),
     // A sector that was created and is unknown again has been merged or removed since.
     reuse: (option) =>
       option.startsWith('new:')

@@ -230,7 +230,12 @@ export const membersTarget: ImportTarget = {
       label: { fr: 'Site web', en: 'Website' },
       headings: ['site', 'site web', 'site internet', 'website'],
     },
-    { ...targetField(memberFields.year), holds: undefined, decides: true },
+    {
+      ...targetField(memberFields.year),
+      holds: undefined,
+      decides: true,
+      yearOf: { fr: 'L’adhésion', en: 'The membership' },
+    },
     { name: 'startsOn', label: { fr: 'Date d’adhésion', en: 'Start date' }, repeats: true },
     { name: 'endsOn', label: { fr: 'Fin de l’adhésion', en: 'End date' }, ...deciding },
     targetField(memberFields.category),

@@ -1,5 +1,9 @@
 // Where the labels of a list go: to existing sectors, to new ones, or nowhere.
-import { readLabel, sectorKey } from './sector-labels.rules.ts';
+import { parseCountry } from '#kit/base/countries.ts';
+import { communeKey } from '#sirene/public.ts';
+import { departmentsNamed } from '../places/areas.rules.ts';
+import { frenchCommunes, largeTown } from '../places/communes.rules.ts';
+import { isListedLabel, readLabel, sectorKey } from './sector-labels.rules.ts';
 import { namedSector, type SectorNames } from './sector-names.rules.ts';
 import { noParent, type SectorParent } from './subdomain.rules.ts';
 
@@ -19,9 +23,24 @@ export interface FiledLabel extends Filing {
 /** A list with more sub-sectors than this holds free tags: the rare ones give only their shipped sector. */
 const subsectorsMax = 40;
 
-export function fileLabel(text: string, names: SectorNames = new Map()): Filing {
+/** A French region, department or large town, or a country. Many villages have the name of a trade, such as Bio. */
+export function namesArea(text: string): boolean {
+  const name = text.replace(/^(?:r[ée]gion|d[ée]partement) | (?:m[ée]tropole|agglo\S*|\(\d+\))$/gi, '');
+  if (isListedLabel(name)) return false;
+  const towns = frenchCommunes().byKey.get(communeKey(name)) ?? [];
+  return (
+    departmentsNamed(name).length > 0 ||
+    towns.some(({ population }) => population >= largeTown) ||
+    (name.length > 3 && parseCountry(name) !== null)
+  );
+}
+
+/** `isTown`: its list also gives it as an organisation's town. */
+export function fileLabel(text: string, names: SectorNames = new Map(), isTown = false): Filing {
   const named = namedSector(text, names);
   if (named !== undefined) return { codes: named === '' ? [] : [named], parent: null, isDoubtful: false };
+  if (namesArea(text) || (isTown && !isListedLabel(text)))
+    return { codes: [], parent: null, isDoubtful: false };
   const { kind, sectors } = readLabel(text);
   if (kind === 'same' || kind === 'empty') return { codes: sectors, parent: null, isDoubtful: false };
   return { codes: [], parent: sectors[0] ?? noParent, isDoubtful: kind === 'unknown' || sectors.length > 1 };
@@ -35,13 +54,13 @@ function withoutCapitals(text: string): string {
 
 /** Files each label of one list. Spellings of one name share a `key`, and go where the first of them does. */
 export function fileLabels(
-  labels: readonly { readonly text: string; readonly count: number }[],
+  labels: readonly { readonly text: string; readonly count: number; readonly isRepeated?: boolean }[],
   names: SectorNames,
 ): FiledLabel[] {
   const groups = new Map<string, { filing: Filing; count: number }>();
-  const grouped = labels.map(({ text, count }) => {
+  const grouped = labels.map(({ text, count, isRepeated }) => {
     const key = sectorKey(text);
-    const group = groups.get(key) ?? { filing: fileLabel(text, names), count: 0 };
+    const group = groups.get(key) ?? { filing: fileLabel(text, names, isRepeated), count: 0 };
     groups.set(key, group);
     group.count += count;
     return { key, name: withoutCapitals(text), group };

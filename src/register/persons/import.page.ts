@@ -1,4 +1,5 @@
 // The import of a newsletter tool's export that names no company. It keeps only the refusals.
+
 import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { found } from '#kit/http/stop.ts';
@@ -7,6 +8,7 @@ import { mailRefusalField } from '#kit/imports/mail-refusals/columns.ts';
 import { joinAddressLists } from '#kit/imports/mail-refusals/lists.ts';
 import { refusalWords } from '#kit/imports/mail-refusals/messages.ts';
 import { type MailRefusal, refusalsOfRow } from '#kit/imports/mail-refusals/rows.ts';
+import { askIfLater, standingRefusals } from '#kit/imports/mail-refusals/subscribed-since.ts';
 import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
 import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
 import type { ImportTarget } from '#kit/imports/target.ts';
@@ -16,6 +18,7 @@ import { isTeam } from '../contacts/forms.page.tsx';
 import { importedRefusals } from '../contacts/mail-refusals.actions.ts';
 import { contactWords } from '../contacts/messages.ts';
 import { personsPath, refusalsImportPath } from '../contacts/paths.rules.ts';
+import { subscribedAmong } from '../contacts/subscribed.queries.ts';
 import { importRefusals } from './actions.ts';
 import { personWords, statusWords as w } from './messages.ts';
 import { addressesOfRow, peopleTarget } from './people-import.rules.ts';
@@ -44,7 +47,12 @@ function refusalsOf({ rows, choices, ask, has }: ImportFile): MailRefusal[][] {
 
 async function planRefusals(ctx: Ctx, file: ImportFile): Promise<ImportPlan<MailRefusal>> {
   const byRow = refusalsOf(file);
-  const unrecorded = new Set(await unrecordedRefusals(ctx, byRow.flat()));
+  const standing = await standingRefusals(
+    byRow.flat(),
+    (emails) => subscribedAmong(ctx, emails),
+    (_, person) => askIfLater(file.ask, person),
+  );
+  const [stands, unrecorded] = [new Set(standing), new Set(await unrecordedRefusals(ctx, standing))];
   const rows = file.rows.flatMap((row, at): PreviewRow[] => {
     const emails = addressesOfRow(row);
     if (emails.length === 0)
@@ -56,6 +64,8 @@ async function planRefusals(ctx: Ctx, file: ImportFile): Promise<ImportPlan<Mail
       const [named, own] = [{ line: row.line, name: email }, byAddress.get(email) ?? []];
       const added = own.find((one) => unrecorded.has(one));
       if (added) return { ...named, outcome: 'added', detail: refusalWords[added.status][file.lang] };
+      if (own.some((one) => !stands.has(one)))
+        return { ...named, outcome: 'unchanged', detail: refusalWords.subscribedSince[file.lang] };
       return {
         ...named,
         outcome: own.length > 0 ? 'unchanged' : 'empty',
@@ -63,7 +73,7 @@ async function planRefusals(ctx: Ctx, file: ImportFile): Promise<ImportPlan<Mail
       };
     });
   });
-  return { items: unrecorded.size > 0 ? byRow.flat() : [], rows };
+  return { items: unrecorded.size > 0 ? standing : [], rows };
 }
 
 /** Its place is the territory's id. */

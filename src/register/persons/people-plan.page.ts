@@ -1,4 +1,5 @@
 // What an import of people would do with each row. A file replaces a detail only if the team says so, and never lifts a refusal.
+
 import { isDeepStrictEqual } from 'node:util';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -7,6 +8,11 @@ import type { ImportRow } from '#kit/imports/cells.ts';
 import { mayHaveAgreed, settledRefusals } from '#kit/imports/mail-refusals/consent.ts';
 import { refusalWords } from '#kit/imports/mail-refusals/messages.ts';
 import { addressesIn, type MailRefusal } from '#kit/imports/mail-refusals/rows.ts';
+import {
+  askIfLater,
+  type SubscribedAmong,
+  standingRefusals,
+} from '#kit/imports/mail-refusals/subscribed-since.ts';
 import { personWords as rowWords } from '#kit/imports/messages.ts';
 import { personFault } from '#kit/imports/person-columns.ts';
 import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
@@ -80,12 +86,17 @@ async function readRefusals(
   const rows = [...file.rows, ...file.unreadRows.filter((row) => row.unread !== 'RAGGED')];
   const answer = hasStatuses(file) ? null : askAgreement(file);
   const status = refusing.find((one) => one === answer);
+  const subscribed: SubscribedAmong = (emails) => subscribedAmong(ctx, emails);
   const refusals = status
-    ? rows.flatMap((row) => addressesOfRow(row).map((email) => ({ email, status, since: null })))
+    ? await standingRefusals(
+        rows.flatMap((row) => addressesOfRow(row).map((email) => ({ email, status, since: null }))),
+        subscribed,
+        (_, person) => askIfLater(file.ask, person),
+      )
     : await settledRefusals(
         rows.map((row) => row.texts),
         file,
-        (emails) => subscribedAmong(ctx, emails),
+        subscribed,
       );
   return refusals.flatMap((one) => {
     const moved = one.status === 'objected' && later.get(one.email);

@@ -25,13 +25,16 @@ async function importPeople({ team }: Team, pick: Pick, own: string): Promise<Se
   const file = ['Email;Nom;Statut;Tags', ...rows.map((row) => row.join(';'))].join('\n');
   return applyPreview(
     team,
-    await uploadPeople(team, personPaths.import, file, { agreed: pick('site', 'event') }),
+    await uploadPeople(team, personPaths.import, file, {
+      agreed: pick('site', 'event'),
+      laterRefusals: 'yes',
+    }),
   );
 }
 
 async function importRefusals({ team }: Team, pick: Pick): Promise<void> {
   const file = `Email;Statut\n${addressOf('Dan')};${pick('unsubscribed', 'cleaned')}\n`;
-  const preview = await uploadPeople(team, refusalsImportPath, file);
+  const preview = await uploadPeople(team, refusalsImportPath, file, { laterRefusals: 'yes' });
   if (preview.has('button', refusalWords.record)) await team.send(preview.form(refusalWords.record));
 }
 

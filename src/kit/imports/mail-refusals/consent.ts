@@ -1,4 +1,5 @@
 // Reads who agrees to mail, from the columns that also say who refuses it.
+
 import { memoize } from '../../base/memoize.ts';
 import { plainWords } from '../../base/text.ts';
 import { columnName } from '../answers.ts';
@@ -7,6 +8,7 @@ import type { ImportFile } from '../spec.ts';
 import type { ColumnChoice } from '../target.ts';
 import { refusalWords as w } from './messages.ts';
 import { kindIn, type MailRefusal, refusalsOfRow } from './rows.ts';
+import { askIfLater, type SubscribedAmong, standingRefusals } from './subscribed-since.ts';
 import { cellKind, isAgreement, readHeading } from './words.ts';
 
 /** Without those such as « Désabonné », under which yes is a refusal, and remarks, in which nobody agrees. */
@@ -67,12 +69,12 @@ const namesShown = 30;
 
 /**
  * The refusals of these rows. A subscriber who answers no to « Recevoir la newsletter ? » may only mean that they get it already,
- * so it asks. `subscribedAmong` gives the subscribers' names by address.
+ * so it asks. A refusal that is older than a confirmed subscription is left out.
  */
 export async function settledRefusals(
   rows: readonly (readonly string[])[],
   { choices: { columns }, ask }: Pick<ImportFile, 'choices' | 'ask'>,
-  subscribedAmong: (emails: readonly string[]) => Promise<ReadonlyMap<string, string>>,
+  subscribedAmong: SubscribedAmong,
 ): Promise<MailRefusal[]> {
   const telling = columns.filter((column) => column.refusals);
   const all = rows.flatMap((cells) => refusalsOfRow(cells, telling));
@@ -86,9 +88,18 @@ export async function settledRefusals(
   const firmEmails = new Set(firm.map((one) => one.email));
   const declined = all.filter((one) => one.status === 'objected' && !firmEmails.has(one.email));
   const subscribed = declined.length === 0 ? null : await subscribedAmong(declined.map((one) => one.email));
-  if (!subscribed?.size) return all;
+  // The question below settles those who answer no.
+  const standing = await standingRefusals(
+    all,
+    subscribedAmong,
+    (email, person) => subscribed?.has(email) || askIfLater(ask, person),
+  );
+  if (!subscribed?.size) return standing;
   const names =
-    [...subscribed.values()].slice(0, namesShown).join(', ') + (subscribed.size > namesShown ? '…' : '');
+    [...subscribed.values()]
+      .slice(0, namesShown)
+      .map(({ name }) => name)
+      .join(', ') + (subscribed.size > namesShown ? '…' : '');
   const answer = ask({
     name: 'withdraws',
     label: w.withdraws(subscribed.size),
@@ -98,5 +109,5 @@ export async function settledRefusals(
       { value: 'yes', label: w.withdrawsYes },
     ],
   });
-  return answer === 'no' ? all.filter((one) => !subscribed.has(one.email)) : all;
+  return answer === 'no' ? standing.filter((one) => !subscribed.has(one.email)) : standing;
 }

@@ -37,6 +37,13 @@ export const refusalWords = {
   }),
   withdrawsNo: { fr: 'Non, ils restent abonnés', en: 'No, they stay subscribed' },
   withdrawsYes: { fr: 'Oui, enregistrer leur refus', en: 'Yes, record their refusal' },
+  later: {
+    fr: 'Des personnes que ce fichier exclut des envois ont confirmé elles-mêmes leur abonnement. Le fichier est-il plus récent ?',
+    en: 'Some people whom this file excludes from mailings confirmed their subscription themselves. Is the file more recent?',
+  },
+  laterNo: { fr: 'Non, elles restent abonnées', en: 'No, they stay subscribed' },
+  laterYes: { fr: 'Oui, les exclure des envois', en: 'Yes, exclude them from mailings' },
+  subscribedSince: { fr: 'Abonnement confirmé depuis', en: 'Has confirmed a subscription since' },
   note: {
     fr: (count: number) =>
       `Exclusion des envois groupés (refus ou adresse invalide) : ${counted(count, 'fr', 'ligne')}.`,

@@ -20,6 +20,8 @@ export interface RefusalReading {
   readonly meanings: Readonly<Record<string, Meaning>>;
   /** The allowed kinds that the team says are a consent. */
   readonly agreed?: readonly string[];
+  /** In a list of organisations: its undated refusals are more recent than the subscriptions that people confirmed. */
+  readonly isLater?: boolean;
   /** The columns of the addresses that it is about. */
   readonly addresses: readonly number[];
 }

@@ -37,8 +37,11 @@ function isLabel(line: Traits, next: Traits | undefined, above: Traits | undefin
   if (role !== 'text') return role === 'label' || role === 'group';
   if (guidance.test(text)) return false;
   if (line.level !== null || (attachments.test(text) && line.isField)) return true;
+  const number = leadingNumber(text);
+  // French puts a small letter after « Question 1 : ».
+  const mayStartSmall = /^q|:\s*$/i.test(number) || (number !== '' && line.standsOut && text.endsWith('?'));
   const isFragment =
-    /^\(\p{L}{2}|^\*|[;,]$/u.test(text) || /^\p{Ll}/u.test(text.slice(leadingNumber(text).length));
+    /^\(\p{L}{2}|^\*|[;,]$/u.test(text) || (!mayStartSmall && /^\p{Ll}/u.test(text.slice(number.length)));
   if (isFragment) return false;
   const awaits = next?.role === 'space';
   if (line.standsOut) {

@@ -180,3 +180,13 @@ test('a blank form may show a remark or typed boxes in place of an answer, and e
     ['Ville', 'Début', 'Résumé', 'Porteur', 'Site', 'Déjà aidé ?'],
   );
 });
+
+test('a question of a blank form may start with a small letter after its number', () => {
+  const asked = ['décrivez votre projet ?', 'présentez votre équipe'];
+  const body = asked.map((text, rank) => bold(`Question ${rank + 1} : ${text}`) + p('')).join('');
+  const questions = readBlankForm(blocksOf(body)).items.filter(({ kind }) => kind === 'question');
+  assert.deepEqual(
+    questions.map(({ name }) => name),
+    asked,
+  );
+});

@@ -27,6 +27,7 @@ import type { Indicator } from '../../model/indicator.rules.ts';
 import type { Writer } from '../../table/change.actions.ts';
 import { contactsOfRow, type GivenContact, writeContacts } from '../changes/contacts.actions.ts';
 import { isContactColumn, withoutContact } from '../changes/contacts.rules.ts';
+import { standingRefusalsOfList } from '../changes/mail-refusals.queries.ts';
 import { refusalsOfActorRow } from '../changes/mail-refusals.rules.ts';
 import { EditedCells } from '../changes/raised.actions.ts';
 import { createLinkTargets } from '../links/actions.ts';
@@ -155,9 +156,11 @@ async function writeRows(run: Run, placed: PlacedRows): Promise<void> {
   const byIsNew = Map.groupBy(edits, ({ actorId }) => created.has(actorId));
   await addOwnValues(tx, byIsNew.get(true) ?? [], author);
   await writeOwnValues(tx, byIsNew.get(false) ?? [], author);
-  const refusals = placed.rows
-    .flatMap((row) => refusalsOfActorRow(row.cells, columns))
-    .map(({ email, ...one }) => ({ ...one, ...hashedAddress(email) }));
+  const given = placed.rows.flatMap((row) => refusalsOfActorRow(row.cells, columns));
+  const refusals = (await standingRefusalsOfList(writer, given, columns)).map(({ email, ...one }) => ({
+    ...one,
+    ...hashedAddress(email),
+  }));
   await storeMailRefusals(tx, refusals, { ...origin, organisationId: held.territoryId, source: 'import' });
 }
 

@@ -1,6 +1,6 @@
-import { bareAddress } from '#kit/base/pasted-address.ts';
 import { plainText } from '#kit/base/text.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
+import { addressesOf } from '#kit/imports/person-columns.ts';
 import { fullName } from '#kit/imports/person-names.ts';
 import { compareNames, readErasedPeople } from '#people/public.ts';
 import { correctedHash } from '../../contacts/corrected.rules.ts';
@@ -50,11 +50,12 @@ interface ReadContact {
   readonly isWrong: boolean;
 }
 
-function readContact(
+/** The contact of a row. Each further address of its cell is one more contact, without a name. */
+function readGroup(
   row: PlannedRow,
   group: readonly MappedColumn[],
   held: readonly Contact[] = [],
-): ReadContact {
+): ReadContact[] {
   const cell = (...fields: ImportField[]): string | null =>
     fields
       .flatMap((field) => group.filter((one) => one.field === field))
@@ -65,9 +66,11 @@ function readContact(
   // As a mail program writes it: « Claire Roux <claire@exemple.fr> ».
   const [, bareName, inName] =
     /^"?([^<>"]+?)"? ?<([^<>\s]+@[^<>\s]+)>$/.exec(cell('contact_name') ?? '') ?? [];
-  const address = bareAddress(cell('contact_email') ?? inName ?? '').toLowerCase() || null;
-  const isWrong = address !== null && addressFaults(address, null).length > 0;
   const [firstName, name] = [cell('contact_first_name'), bareName ?? cell('contact_name')];
+  const written = cell('contact_email') ?? inName ?? '';
+  const [address = null, ...others] = addressesOf(written, fullName(firstName ?? '', name ?? ''));
+  const isInvalid = (email: string): boolean => addressFaults(email, null).length > 0;
+  const isWrong = address !== null && isInvalid(address);
   // A first name alone does not replace the name that the contact has.
   const isNamed = held.some((one) => address && one.email === address && one.name);
   const alone = name ?? (isNamed ? null : firstName);
@@ -79,7 +82,13 @@ function readContact(
     email: isWrong ? null : address,
     phone: cell('contact_phone'),
   };
-  return { contact, address, isWrong };
+  const nobody = { name: null, firstName: null, jobTitle: null, phone: null };
+  const further = others.map((email) => ({
+    contact: { ...nobody, email: isInvalid(email) ? null : email },
+    address: email,
+    isWrong: isInvalid(email),
+  }));
+  return [{ contact, address, isWrong }, ...further];
 }
 
 /** Adds to each row its contacts, unless the organisation has them already. */
@@ -104,9 +113,12 @@ export async function withContacts(
     if (email === null || own.some((one) => one.email === email)) return undefined;
     return own.find(({ id }) => hashes.get(id)?.includes(correctedHash(id, email)))?.id;
   };
-  const remarksOf = (row: PlannedRow, group: readonly MappedColumn[]): RowRemark[] => {
+  const remarksOf = (
+    row: PlannedRow,
+    group: readonly MappedColumn[],
+    { contact, address, isWrong }: ReadContact,
+  ): RowRemark[] => {
     if (row.actor === null) return [];
-    const { contact, address, isWrong } = readContact(row, group, held.get(row.actor));
     if (
       isErased({ ...contact, email: address }) &&
       !held.get(row.actor)?.some((one) => isListedAs(one, contact))
@@ -151,11 +163,13 @@ export async function withContacts(
     ids.filter((id) => !isRepeated(id)),
   );
   return rows.map((row) => {
-    const remarks = groups.flatMap((group) => remarksOf(row, group));
     const own = held.get(row.actor ?? '');
+    const remarks = groups.flatMap((group) =>
+      readGroup(row, group, own).flatMap((one) => remarksOf(row, group, one)),
+    );
     if (!own || versions.length === 0) return withRemarks(row, remarks, own);
     const listed = groups
-      .map((group) => readContact(row, group, own).contact)
+      .flatMap((group) => readGroup(row, group, own).map(({ contact }) => contact))
       .filter(({ name, email, phone }) => name ?? email ?? phone);
     return withRemarks(row, withMainContact(remarks, listed, own, replaceable), own);
   });

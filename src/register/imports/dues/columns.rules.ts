@@ -102,7 +102,8 @@ export function withDuesColumns(
 ): (string | null)[] {
   const words = headings.map(headingWords);
   if (!words.some((one) => duesWord.test(one) || memberWord.test(one))) return [...fields];
-  const found = guessFields(membersTarget, headings, rows).map((guess, index) =>
+  const guessed = guessFields(membersTarget, headings, rows);
+  const found = guessed.map((guess, index) =>
     isKept(index)
       ? null
       : duesFieldOf(guess, headings[index] ?? '', samplesOf(rows, index), fields[index] === null),
@@ -134,7 +135,8 @@ export function withDuesColumns(
   return fields.map((field, index) => {
     const isSpare = (found[index] === 'year' && hasYears) || (isVague(index) && hasOwnAmount);
     const own = givesDues && !isSpare && found[index];
-    return own ? duesPrefix + own : field;
+    if (own) return duesPrefix + own;
+    return field ?? (givesDues && guessed[index] === 'currency' && !isKept(index) ? 'unit' : null);
   });
 }
 

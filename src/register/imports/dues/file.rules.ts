@@ -30,9 +30,10 @@ function memberColumns({ sheet, choices: { columns, headerLine } }: ListFile): C
   const headings = columns.map(({ heading }) => heading);
   const guessed = guessFields(mixedListTarget, headings, rows);
   return columns.map((column) => {
-    const { index, heading, field } = column;
+    const { index, heading, field, serves } = column;
     if (field && isDuesColumn(column)) return { ...column, field: field.slice(duesPrefix.length) };
-    if (!field?.startsWith('column:')) return { index, heading, field: sharedFields[field ?? ''] ?? null };
+    if (!field?.startsWith('column:'))
+      return { index, heading, serves, field: sharedFields[field ?? ''] ?? null };
     if (tellsMembers(heading, samplesOf(rows, index))) return { index, heading, field: 'status' };
     const isDate = ['startsOn', 'endsOn'].includes(guessed[index] ?? '') && datesMembership(heading);
     return { index, heading, field: isDate ? (guessed[index] ?? null) : null };

@@ -3,6 +3,7 @@
 import { present } from '#kit/base/result.ts';
 import { withPauses } from '#kit/base/sequence.ts';
 import { TextCounts } from '#kit/base/text-counts.ts';
+import { isVaguerDate } from '#kit/dates/partial-date.ts';
 import { CompactList } from '#kit/files/compact-list.ts';
 import { TemporaryFile } from '#kit/files/temporary-file.ts';
 import { factAsGiven } from '../../company-facts/read-fact.rules.ts';
@@ -231,6 +232,14 @@ async function outdatedFacts(
   return found;
 }
 
+const alreadyKnown: Decision = { outcome: 'known', replaces: [] };
+
+/** Whether a list gives a fact again with only a vaguer date. */
+function isOnlyVaguer(fact: FactContent, old: FactContent): boolean {
+  const isSame = identity({ ...fact, date: old.date }) === identity(old);
+  return isSame && isVaguerDate(fact.date, old.date) && (old.confidential || !fact.confidential);
+}
+
 /** What the team did to a fact also holds for its correction. */
 function asCorrection(decision: Decision, old: FactReport | RemovedFact | undefined): Decision {
   if (!old || (decision.outcome !== 'new' && decision.outcome !== 'repeat')) return decision;
@@ -275,7 +284,8 @@ async function* decideBatch(
       const subject = yearKey(id, isYearTotal(content) ? 'raised' : content.type, content.date);
       const report = plannedReport(content, source, position);
       const planned = own.plan(report, !content.confidential && store.confidential.has(subject));
-      const corrected = asCorrection(planned, outdated?.corrected.get(position));
+      const old = outdated?.corrected.get(position);
+      const corrected = old && isOnlyVaguer(content, old) ? alreadyKnown : asCorrection(planned, old);
       const decision = asRedated(corrected, redated.get(position), source);
       const about = asCorrectionOf(aboutFact(content), decision.before && aboutFact(decision.before));
       const isKeptHidden = hiderOf(about, stored.choices?.get(id)) !== null;

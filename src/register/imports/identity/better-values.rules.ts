@@ -1,5 +1,6 @@
 // A list often writes worse what the directory already has. Such a value must not take the better one's place.
 
+import { isVaguerDate } from '#kit/dates/partial-date.ts';
 import { nameKey } from '#sirene/public.ts';
 import { websiteKey } from '../../actors/domains.rules.ts';
 import { coreKeys, hasMixedCase, leadingPart } from '../../actors/identity-names.rules.ts';
@@ -7,7 +8,7 @@ import { type Standing, shownContent, shownValue } from '../../actors/values.rul
 import type { FieldValue } from '../../model/actor-fields.rules.ts';
 import type { GivenValue } from '../read-row.rules.ts';
 
-/** What to store of a row's values, given those of the organisation that it is about and the websites of the rows `above`. */
+/** What to store of a row's values, given those of the organisation that it is about and those of the rows `above`. */
 export function withBetterKept(
   values: readonly GivenValue[],
   stored: Standing,
@@ -17,10 +18,12 @@ export function withBetterKept(
   if (stored.values.length + above.length === 0) return values;
   return values.flatMap((value): GivenValue[] => {
     const { field, content } = value;
-    if (typeof content !== 'string' || (field !== 'name' && field !== 'website')) return [value];
-    const known = field === 'website' ? [...stored.values, ...above] : stored.values;
+    const isDate = field === 'active_from' || field === 'active_until';
+    if (typeof content !== 'string' || !(isDate || field === 'name' || field === 'website')) return [value];
+    const known = field === 'name' ? stored.values : [...stored.values, ...above];
     const rivals = known.filter((one) => one.field === field);
     const shown = shownContent(shownValue(rivals, stored.choices.get(field) ?? null));
+    if (isDate) return typeof shown === 'string' && isVaguerDate(content, shown) ? [] : [value];
     const isRepeated = rivals.some((one) => one.content === content && one.sourceKey === sourceKey);
     if (typeof shown !== 'string' || shown === content || isRepeated) return [value];
     if (field === 'website') return websiteToStore(content, shown);

@@ -13,10 +13,13 @@ import {
   namesOtherPlace,
   namesPlace,
 } from '../../actors/town-column.rules.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
+import { fieldOfHeading, type MappedColumn } from '../../model/import-fields.rules.ts';
 import { majorCity } from '../../places/major-cities.rules.ts';
 
-export type PlacedColumn = ColumnChoice & Pick<MappedColumn, 'placeRole'>;
+export interface PlacedColumn extends ColumnChoice, Pick<MappedColumn, 'placeRole'> {
+  /** For an address that is also kept: the field of the private column that an earlier import created for it. */
+  readonly keptIn?: string | undefined;
+}
 
 const words = {
   question: (column: string): Said => ({
@@ -73,8 +76,11 @@ export function withPlaceRoles(
     if (!field?.startsWith('column:') || namesOtherPlace(heading)) return undefined;
     if (holdsAreas(cells)) return 'area';
     if (holdsCountries(heading, cells)) return 'country';
-    if (isAsked || !namesPlace(heading) || !holdsPlaces(heading, samplesOf(unplaced, index)))
-      return undefined;
+    const given = samplesOf(unplaced, index);
+    // The addresses of a trade fair's list may be mostly abroad.
+    const isAddress =
+      fieldOfHeading(heading) === 'address' && given.some((cell) => holdsPlaces(heading, [cell]));
+    if (isAsked || !namesPlace(heading) || !(isAddress || holdsPlaces(heading, given))) return undefined;
     isAsked = true;
     // The only column of places goes to a new private column when somebody chose so.
     const isKeptPrivate = placing.length === 0 && field.endsWith(':new');

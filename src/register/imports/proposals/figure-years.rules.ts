@@ -112,6 +112,8 @@ function askListYear(
   const { target, rows, thisYear, ask } = context;
   const has = (name: string): boolean => columns.some(({ field }) => field === name);
   const isRaised = column.field === raisedField;
+  const serving = columns.find(({ field, serves }) => field !== 'unit' && serves?.includes(column.index));
+  if (serving && !isRaised) return `column-${serving.index}`;
   const dating = (isRaised || has('slug') ? [] : columns).filter(
     ({ field, index }) =>
       (field === null || field.startsWith('column:')) && mostly('year', rows.filled(index)),

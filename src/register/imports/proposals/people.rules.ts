@@ -1,10 +1,12 @@
 // Whether a file is a list of people: subscribers, guests or members.
+
 import { plainWords } from '#kit/base/text.ts';
 import { mostly } from '#kit/imports/column-values.ts';
 import { spellsName } from '#kit/imports/person-names.ts';
 import { sampleRows } from '#kit/imports/propose.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import { isNotName } from '../../actors/not-names.rules.ts';
+import { isDuesColumn } from '../dues/columns.rules.ts';
 import { type Reading, samplesIn } from './file-content.rules.ts';
 import { shareOf } from './samples.rules.ts';
 
@@ -38,7 +40,7 @@ export function looksLikePeople(asActors: Reading): boolean {
     const isOwnAddress = name.includes(' ') && spellsName(email, name) && !isAtOwnDomain(email, name);
     return name !== '' && !isNotName(name) && !isOwnAddress;
   };
-  if (filled.some(({ field }) => field === 'website') && names) return false;
+  if (filled.some(({ field }) => field === 'website') && (names || samples.some(isDuesColumn))) return false;
   // Beside a first name, a column that no heading calls an organisation's may hold anything.
   const isGuessed = hasFirstNames && names !== undefined && !organisationHeading.test(names.words);
   return isGuessed || shareOf(rows, namesOrganisation) <= (hasFirstNames ? 0.7 : 0.5);
