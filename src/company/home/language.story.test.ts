@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { mailSaying } from '#label/core/mail.messages.ts';
 import { mandateWords } from '#people/mandates/messages.ts';
 import { ownFigureWords } from '#register/own-page/figures.messages.ts';
+import { receiptWords } from '#register/submissions/messages.ts';
 import { campaignWords, invitationWords } from '#register/survey/messages.ts';
 import { companyWithManager } from '../../../test/harness/company-steps.ts';
 import { decide, openItem } from '../../../test/harness/inbox-steps.ts';
@@ -63,9 +64,12 @@ onPeople('a newcomer who asked in English is invited in English, with an English
   const [email, pitch] = ['tom@wavely.invalid', 'We turn waves into power.'];
   const request = { name: 'Wavely', kind: 'startup', summary_fr: pitch, author: 'Tom', email };
   await world.visitor().post('/en/territoire/ajouter-mon-entreprise', request);
+  waitAMinute(world);
   const team = await world.enter('mandate/territory-lead');
   await decide(team, await openItem(team, 'ajouts'), 'accept');
-  assert.deepEqual((await outbox(world, { to: email })).map(hasEnglishLinks), [true, true]);
+  const [receipt, ...replies] = await outbox(world, { to: email });
+  assert.equal(receipt.subject, receiptWords.listing.subject.en);
+  assert.deepEqual(replies.map(hasEnglishLinks), [true, true]);
   assert.partialDeepStrictEqual(await storedRow(world, 'register.actor', { name: 'Wavely' }), {
     summary_fr: null,
     summary_en: pitch,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { type Rehearsal, rehearsal } from '../../../test/harness/rehearsal.ts';
+import { type Rehearsal, rehearsal, seatsFrom } from '../../../test/harness/rehearsal.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 
@@ -195,13 +195,13 @@ story(
       early.text,
       /Moins d’un tiers des membres présents ont demandé le scrutin secret\. L2121-21 CGCT/,
     );
-    const asks = async (seats: string, wanted: string) => {
+    const asks = async (seats: number[], wanted: string) => {
       const form = (await play.secretariat.get(`${play.base}/pouvoirs`)).form('Enregistrer ces demandes');
-      return play.secretariat.post(form.action, { ...form.fields, seats, wanted });
+      return play.secretariat.post(form.action, { ...form.fields, seats: seats.join(), wanted });
     };
-    await asks('30-50', 'public');
+    await asks(seatsFrom(30, 50), 'public');
     assert.match((await callIn(play, 'ordinary')).text, /Le scrutin public est demandé par un quart/);
-    const counted = await asks('2-21', 'secret');
+    const counted = await asks(seatsFrom(2, 21), 'secret');
     assert.match(counted.text, /Scrutin secret : 20 demandes, il en faut 21\./);
     const member = await play.member(22);
     const page = await member.get(`${play.base}/ma-place`);

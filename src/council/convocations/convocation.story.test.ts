@@ -269,10 +269,7 @@ story('members reply until the opening; what is expected is no quorum', async (w
   const late = await world.enter('mandate/council-member-2');
   const over = await late.get(`${base}/ma-convocation`);
   assert.match(over.text, /La séance a commencé : les réponses ne sont plus modifiables/);
-  const tooLate = await late.post(`${base}/ma-convocation/reponse`, {
-    answer: 'present',
-    once: 'trop-tard-1',
-  });
+  const tooLate = await late.send(changed.form('Changer ma réponse'), { answer: 'present' });
   assert.equal(tooLate.status, 422);
 });
 

@@ -39,9 +39,13 @@ async function heldSitting(world: World): Promise<Rehearsal> {
   return play;
 }
 
-async function name(play: Rehearsal, seats: string) {
+async function name(play: Rehearsal, ...seats: string[]) {
   const page = await play.secretariat.get(`${play.base}/secretaires`);
-  return play.secretariat.submit(page, 'Nommer les secrétaires', { 'Secrétaire de séance': seats });
+  const labelled = seats.map((seat, index) => [
+    index === 0 ? 'Secrétaire de séance' : `Secrétaire ${index + 1}`,
+    seat,
+  ]);
+  return play.secretariat.submit(page, 'Nommer les secrétaires', Object.fromEntries(labelled));
 }
 
 async function write(play: Rehearsal, rank: number, summary: string, report = '') {
@@ -57,7 +61,7 @@ async function settle(play: Rehearsal) {
 async function settledSitting(world: World): Promise<Rehearsal> {
   const play = await heldSitting(world);
   await play.press('Lever la séance');
-  await name(play, '12, 57');
+  await name(play, '12', '57');
   await write(
     play,
     2,
@@ -81,12 +85,17 @@ story(
       (await world.visitor().get(play.base)).text,
       /personne n’est encore nommé \(L2121-15 CGCT\)/,
     );
-    const wrong = await name(play, '12, 12, 80, 999');
+    const wrong = await name(play, '12', '12', '80', '999');
     assert.equal(wrong.status, 422);
     assert.match(wrong.text, /choisi deux fois/);
     assert.match(wrong.text, /est vacant ou n’existe pas/);
     assert.match(wrong.text, /n’a pas été noté présent/);
-    const picked = { 'Secrétaire de séance': '12', 'Secrétaire 2': '80' };
+    const picked = {
+      'Secrétaire de séance': '12',
+      'Secrétaire 2': '80',
+      'Secrétaire 3': '',
+      'Secrétaire 4': '',
+    };
     const absent = await play.secretariat.submit(wrong, 'Nommer les secrétaires', picked);
     assert.match(absent.text, /n’a pas été noté présent/);
     const { seats, seats2 } = absent.form('Nommer les secrétaires').fields;
@@ -94,7 +103,7 @@ story(
     await play.secretariat.submit(absent, 'Nommer les secrétaires', { 'Secrétaire 2': '13' });
     assert.match((await world.visitor().get(play.base)).text, /Secrétaires de séance : sièges 12 et 13/);
     const stale = await play.secretariat.get(`${play.base}/secretaires`);
-    await name(play, '12 57');
+    await name(play, '12', '57');
     assert.match(
       (await world.visitor().get(play.base)).text,
       /Secrétaires de séance : sièges 12 et 57 \(L2121-15 CGCT\)/,
@@ -235,7 +244,10 @@ story(
     await next.press('Ouvrir la séance');
     const rename = await secretariat.get(`${play.base}/secretaires`);
     world.at('2026-12-14T17:01:00Z');
-    await secretariat.submit(rename, 'Nommer les secrétaires', { 'Secrétaire de séance': '12, 57' });
+    await secretariat.submit(rename, 'Nommer les secrétaires', {
+      'Secrétaire de séance': '12',
+      'Secrétaire 2': '57',
+    });
     const moved = await secretariat.submit(
       await secretariat.get(`${address}/approbation`),
       'Enregistrer l’adoption',

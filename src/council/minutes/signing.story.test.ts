@@ -162,6 +162,7 @@ onPeople('from the close of a sitting to signed minutes, which then keep their b
   await settle(night);
   await checkDocuments(night);
   const act = `/conseil/deliberations/${base.split('/').at(-1)}-point-1`;
+  const writeUp = (await clerk.get(`${base}/proces-verbal`)).form(recordWords.saveAll);
   await publishActs(clerk, `${act}/publicite/publication`, memberName(1), 'président');
   await approveAndSign(night);
 
@@ -171,6 +172,6 @@ onPeople('from the close of a sitting to signed minutes, which then keep their b
   world.at('2026-12-21T09:00:00Z');
   await correctMember(clerk, 2, { name: 'Nom corrigé', commune: 'Lannion' });
   await correctMember(clerk, 5, { commune: '' });
-  (await clerk.post(`${base}/proces-verbal`, { 'excused-12': 'yes' })).withStatus(409, 422);
+  (await clerk.send(writeUp, { 'excused-12': true })).withStatus(422);
   assert.deepEqual(await checksums(), issued);
 });

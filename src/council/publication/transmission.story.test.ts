@@ -76,7 +76,7 @@ async function checkExcuses(clerk: Visitor, base: string, slug: string): Promise
   const act = `/conseil/deliberations/${slug}`;
   (await clerk.get(`${act}/extrait`)).shows('Absents excusés (1) : Membre 4', 'plan.pdf ; budget.csv');
   assert.equal((await clerk.raw((await clerk.get(act)).link('plan.pdf'))).status, 200);
-  const late = await clerk.post(`${base}/proces-verbal`, { excuses: 'listed' });
+  const late = await clerk.post(`${base}/proces-verbal`, { 'excused-4': '' });
   assert.deepEqual(late.refusals(refusals), { _form: 'EXCUSES_FINAL' });
 }
 
