@@ -19,6 +19,7 @@ import { gatherAssets } from '#kit/http/assets.ts';
 import { createLive } from '#kit/live/live.ts';
 import { loadPeopleExample } from '#people/example/example.ts';
 import type { GridAnswer, GridRow } from '#register/table/grid.rules.ts';
+import { cellsNow } from '../test/harness/table-steps.ts';
 import { Visitor } from '../test/harness/visitor.ts';
 import { freshDatabase, postgresServer } from '../test/postgres/server.ts';
 import { quantile } from './load.ts';
@@ -77,13 +78,16 @@ async function fill(database: Database, first: number, count: number): Promise<v
   await sql`analyze`.execute(database);
 }
 
+/** What each row's cells last showed, by the row's id. */
+const shown = new Map<string | null, GridRow['cells']>();
+
 export async function save(
   lead: Visitor,
   typed: readonly { readonly id: string | null; readonly cells: Readonly<Record<string, string>> }[],
 ): Promise<void> {
   const rows = typed.map(({ id, cells }) => ({
     id,
-    cells: Object.entries(cells).map(([column, text]) => ({ column, text })),
+    cells: Object.entries(cells).map(([column, text]) => ({ column, text, seen: shown.get(id)?.[column] })),
   }));
   const { body } = await lead.post(`${table}/cellules.json`, {
     rows: JSON.stringify(rows),
@@ -92,6 +96,7 @@ export async function save(
   const answer = JSON.parse(body) as GridAnswer;
   if (!answer.undo || answer.rows.some((row) => Object.keys(row.faults).length > 0))
     throw new Error(`not saved: ${body.slice(0, 300)}`);
+  for (const { row } of answer.rows) if (row) shown.set(row.id, { ...shown.get(row.id), ...row.cells });
 }
 
 async function median(work: (round: number) => Promise<unknown>): Promise<number> {
@@ -106,6 +111,9 @@ async function median(work: (round: number) => Promise<unknown>): Promise<number
 
 async function writeRatios(lead: Visitor): Promise<string> {
   const { rows } = JSON.parse((await lead.get(`${table}/lignes.json`)).body) as { rows: GridRow[] };
+  const headcount = `headcount_${new Date().getFullYear() - 1}`;
+  for (const { id } of rows)
+    shown.set(id, await cellsNow(lead, id, ['website', 'commune', 'active_from', headcount]));
   const website = (): string => `https://${randomUUID()}.example`;
   const list = await median((round) => lead.get(`/acteurs?n=${round}`));
   const cell = await median((round) =>
@@ -116,7 +124,7 @@ async function writeRatios(lead: Visitor): Promise<string> {
       website: website(),
       commune: round % 2 ? 'Brest' : 'Sète',
       active_from: String(1950 + round),
-      [`headcount_${new Date().getFullYear() - 1}`]: String(round),
+      [headcount]: String(round),
     });
     return save(
       lead,

@@ -91,11 +91,13 @@ async function reportFirstVisit(say: Say, small: Page, large: Page): Promise<voi
 
 /** Saves two cells of a row, as the grid does: its name, and the own text that is sorted. */
 async function write(page: Page): Promise<void> {
-  const { rows } = (await (await page.request.get(`${table}/lignes.json?kind=sme`)).json()) as GridBlock;
+  const { rows } = (await (
+    await page.request.get(`${table}/lignes.json?kind=sme&colonne=name&colonne=col_1`)
+  ).json()) as GridBlock;
   const cells = [
     { column: 'name', text: `Zinc ${randomUUID().slice(0, 8)}` },
     { column: 'col_1', text: randomUUID() },
-  ];
+  ].map((cell) => ({ ...cell, seen: rows.at(-1)?.cells[cell.column] }));
   const form = { rows: JSON.stringify([{ id: rows.at(-1)?.id, cells }]), once: randomUUID() };
   const answer = (await (await page.request.post(`${table}/cellules.json`, { form })).json()) as GridAnswer;
   if (!answer.undo) throw new Error(`not saved: ${answer.message}`);

@@ -114,14 +114,20 @@ export async function timeUses(
 
 /** Two columns of the first rows, as the grid sends them. */
 async function paste({ program: { line }, cookie }: TableSite): Promise<void> {
-  const ids: string[] = [];
-  while (ids.length < Math.min(count, pastedRows)) {
-    const { body } = await line.get(`${table}/lignes.json?debut=${ids.length}`, { cookie });
-    ids.push(...(JSON.parse(String(body)) as GridBlock).rows.map((row) => row.id));
+  const read: GridBlock['rows'][number][] = [];
+  while (read.length < Math.min(count, pastedRows)) {
+    const { body } = await line.get(`${table}/lignes.json?colonne=col_1&colonne=col_8&debut=${read.length}`, {
+      cookie,
+    });
+    read.push(...(JSON.parse(String(body)) as GridBlock).rows);
   }
-  const rows = ids.map((id) => ({
+  const rows = read.map(({ id, cells }) => ({
     id,
-    cells: ['col_1', 'col_8'].map((column) => ({ column, text: randomUUID().slice(0, 13) })),
+    cells: ['col_1', 'col_8'].map((column) => ({
+      column,
+      text: randomUUID().slice(0, 13),
+      seen: cells[column],
+    })),
   }));
   const form = { rows: JSON.stringify(rows), once: randomUUID() };
   const { body } = await line.post(`${table}/cellules.json`, form, { cookie });

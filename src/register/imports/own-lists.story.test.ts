@@ -10,6 +10,7 @@ import {
   settled,
 } from '../../../test/harness/import-steps.ts';
 import { storedRow, storedRows } from '../../../test/harness/stored.ts';
+import { save } from '../../../test/harness/table-steps.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { contactWords } from '../contacts/messages.ts';
@@ -131,10 +132,7 @@ onPeople(
 
     const [row]: GridRow[] = JSON.parse((await lead.get('/territoire/acteurs/lignes.json')).body).rows;
     const headcount = Object.keys(row?.cells ?? {}).find((key) => row?.cells[key] === '12') ?? '';
-    const cells = Object.entries({ col_1: 'C7', website: 'neuf.example', [headcount]: '15' }).map(
-      ([column, text]) => ({ column, text, seen: row?.cells[column] }),
-    );
-    await lead.post('/territoire/acteurs/cellules.json', { rows: JSON.stringify([{ id: row?.id, cells }]) });
+    await save(lead, [row, { col_1: 'C7', website: 'neuf.example', [headcount]: '15' }]);
     const [held] = await readContacts(world.ctx, 'all');
     await saveForm(lead, `/acteurs/orvalys/contacts/${held?.id}`, { phone: '01 99 00 00 02' });
     const state = async () => {

@@ -76,7 +76,7 @@ const typedCell = z.object({
   column: z.string().max(60),
   isTyped: z.boolean().default(true),
   text: z.string().transform((text) => unguarded(text.replaceAll('\u0000', '').toWellFormed())),
-  seen: z.string().optional(),
+  seen: z.string().default(''),
 });
 const typedRows = z.array(z.object({ id: z.string().nullable(), cells: z.array(typedCell) }));
 

@@ -100,7 +100,7 @@ export interface GridPage<Words> extends GridBlock {
 export interface TypedCell {
   readonly column: string;
   readonly text: string;
-  /** What the cell showed. If it shows something else now, it is refused. Without it, the cell is overwritten. */
+  /** What the cell showed. If it shows something else now, it is refused. A posted cell without it was seen empty. */
   readonly seen?: string | undefined;
   /** Somebody typed it, so it is refused if it reads two ways. False for a paste, which has its own questions, or a copy of another cell. */
   readonly isTyped?: boolean | undefined;

@@ -8,6 +8,7 @@ import { rowNames } from '../../../test/harness/list-steps.ts';
 import { mergeProfiles } from '../../../test/harness/merge-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { runTask } from '../../../test/harness/scheduler.ts';
+import { rowsOf, save } from '../../../test/harness/table-steps.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { findActor } from '../actors/actor.queries.ts';
@@ -118,10 +119,9 @@ onPeople('an undone headcount gets its source back, be it a fact or a figure', a
   );
   const undos: string[] = [];
   for (const text of ['99', '']) {
-    const typed = ids.map((id) => ({ id, cells: [{ column: `headcount_${year}`, text }] }));
-    undos.unshift(
-      JSON.parse((await lead.post(`${table}/cellules.json`, { rows: JSON.stringify(typed) })).body).undo,
-    );
+    const [first, second] = await rowsOf(lead);
+    const cells = { [`headcount_${year}`]: text };
+    undos.unshift((await save(lead, [first, cells], [second, cells])).undo ?? assert.fail(text));
   }
   assert.notDeepEqual(await shown(), before);
   await lead.post('/acteurs/bioxa/archiver', {});

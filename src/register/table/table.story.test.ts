@@ -144,6 +144,13 @@ onPeople('the second to change a cell is told; an undo names what changed since'
       { website: cellFaults.CHANGED.fr('Contributeur 1 (fictif)', '') },
     ],
   );
+  const blind = JSON.stringify([{ id: algolab?.id, cells: [{ column: 'commune', text: 'Mèze' }] }]);
+  assert.deepEqual(
+    JSON.parse((await lead.post(`${table}/cellules.json`, { rows: blind })).body).rows[0].faults,
+    {
+      commune: cellFaults.CHANGED.fr('Contributeur 1 (fictif)', 'Sète'),
+    },
+  );
   await save(lead, [second.rows[0]?.row, { commune: 'Mèze' }], [first.rows[1]?.row, { col_1: '1' }]);
   const undone = await undo(editor, first);
   assert.equal(undone.message, `${words.undone.fr} ${words.skipped.fr('Dynamo, Algolab (Commune)')}`);
