@@ -448,6 +448,24 @@ onPeople('a team-only winner is not published, and the office’s call does not 
   assert.partialDeepStrictEqual(await storedRow(world, 'outreach.application', { id }), { actor_id: null });
 });
 
+onPeople('winners whose profiles share a SIREN take one place in the cohort', async (world) => {
+  world.at('2026-11-23T10:00:00Z');
+  const team = await world.enter('mandate/territory-lead');
+  for (const number of [1, 2])
+    await saveForm(team, '/acteurs/nouveau', {
+      name: nameOf(number),
+      kind: 'startup',
+      siren: sirenOf(number),
+    });
+  const call = await openPlaceCall(team, '/places', { prize: 'cohort', places: '2' });
+  const [one, two] = [await applyFor(world, call, 1), await applyFor(world, call, 2)];
+  await sqlOn(world, 'update register.actor set siren = $1', [sirenOf(1)]);
+  await decide(team, call, { [one.id]: 'chosen', [two.id]: 'chosen' });
+  await press(team, call, winnerWords.publish);
+  const citizen = world.visitor();
+  assert.deepEqual(numbersIn(await citizen.follow(await citizen.get(call), callWords.cohort)), [1]);
+});
+
 onPeople('an application shows its company’s present name and its closure', async (world) => {
   world.at('2026-11-23T10:00:00Z');
   const team = await world.enter('mandate/territory-lead');

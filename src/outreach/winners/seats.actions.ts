@@ -5,7 +5,7 @@ import type { JournalEvent } from '#journal/record.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
-import { type Application, sirenOf } from '../calls/application.rules.ts';
+import { type Application, type LinkedActor, sirenOf } from '../calls/application.rules.ts';
 import { callPath, hasPublicWinners, type PlaceCall } from '../calls/call.rules.ts';
 import { winnersOf } from '../calls/queries.ts';
 import { watchDelegation } from '../missions/news.actions.ts';
@@ -20,6 +20,13 @@ function seatDue(call: PlaceCall, application: Application): string | null {
   if (application.actor?.isTeamOnly && application.seat !== application.actor.slug) return null;
   if (application.actor) return application.actor.slug;
   return call.prize === 'mission' && application.siret ? `siren:${sirenOf(application)}` : null;
+}
+
+/** Of the profiles that share a SIREN, the first to apply counts. */
+function cohortMembers(actors: readonly LinkedActor[]): string[] {
+  return [...Map.groupBy(actors, ({ id, siren }) => siren ?? id).values()].flatMap(
+    ([first]) => first?.id ?? [],
+  );
 }
 
 function traveller(application: Application, seat: string): Traveller {
@@ -62,7 +69,7 @@ export async function updateSeats(ctx: Ctx, tx: Tx, call: PlaceCall): Promise<Jo
       ruleSetId: call.id,
       owner: call.owner,
       title: call.title,
-      actorIds: [...new Set(rows.flatMap(({ due, actor }) => (due && actor ? actor.id : [])))],
+      actorIds: cohortMembers(rows.flatMap(({ due, actor }) => (due && actor ? actor : []))),
       former,
       callPath: callPath(call),
     });
