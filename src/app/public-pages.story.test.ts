@@ -134,6 +134,8 @@ story('only the team reads the name of an imported file', async (world) => {
   await confirmImport(lead, await checkColumns(lead, sent));
   // The example's links, figures and champions then cite a file too.
   await sqlOn(world, "update register.source set title = 'startups.csv', url = null, licence = 'CC0'");
+  // A stored key may spell the file's name as well.
+  await sqlOn(world, "update register.source set slug = 'startups-csv-' || left(md5(slug), 8)");
   const read = await reading(world, []);
   const files = ['/acteurs.csv', '/acteurs/faits-entreprises.csv'];
   const records = ['/actors/orvalys', '/facts'];

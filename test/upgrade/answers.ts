@@ -48,6 +48,15 @@ export function losses(before: unknown, after: unknown, at = ''): string[] {
     : [`${at}: ${JSON.stringify(before)} became ${JSON.stringify(after)}`.slice(0, 400)];
 }
 
+/** Without the titles and keys of sources that spell an imported file's name, which only the team may read. */
+export function withoutFileNames(data: unknown): unknown {
+  const namesFile = (key: string, value: unknown): boolean =>
+    ['source', 'slug', 'title'].includes(key) && typeof value === 'string' && /^\w+[.-]csv$/.test(value);
+  return (
+    data && JSON.parse(JSON.stringify(data), (key, value) => (namesFile(key, value) ? undefined : value))
+  );
+}
+
 function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null;
 }

@@ -14,7 +14,7 @@ import { until } from '../crash/restart-under-traffic.ts';
 import { filesFolder } from '../harness/files-folder.ts';
 import { memoryKeyFile } from '../harness/key-file.ts';
 import type { World } from '../harness/world.ts';
-import { losses, read } from './answers.ts';
+import { losses, read, withoutFileNames } from './answers.ts';
 import { assertAwardFigures } from './award-figures.ts';
 import { fixture, lostRows, postgresMajor, readSnapshot, type Snapshot } from './snapshot.ts';
 import { assertSplit, splitLists } from './split-lists.ts';
@@ -134,7 +134,10 @@ export async function assertAnswers({ label, snapshot, world }: Omit<Upgrade, 'd
     const pages = moved ? [now, await read(visitor, moved, cookie)] : [now];
     const text = pages.map((one) => one.page?.root.structuredText.replace(/\s+/g, ' ') ?? '').join(' ');
     const expected = shows.map((one) => corrected[`${path} ${one}`] ?? reworded[`${label} ${one}`] ?? one);
-    const missing = [...expected.filter((one) => !text.includes(one)), ...losses(data, now.data)];
+    const isOpenData = !cookie && /^\/acteurs\.(csv|json)$/.test(path);
+    const kept = isOpenData ? withoutFileNames(data) : data;
+    if (isOpenData) assert.deepEqual(withoutFileNames(now.data), now.data, path);
+    const missing = [...expected.filter((one) => !text.includes(one)), ...losses(kept, now.data)];
     if (now.status !== 200) lost.push(`${path}: status ${now.status}`);
     else lost.push(...missing.slice(0, 12).map((one) => `${path}: ${one}`));
   }

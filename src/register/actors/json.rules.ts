@@ -13,8 +13,8 @@ export function actorJson(actor: Actor, publicUrl: string) {
     ...facts,
     domains: actor.domains.filter(isReleasedDomain),
     sectors: actor.domains,
-    source: source.slug,
-    sirenSource: sirenSource?.slug ?? null,
+    source: publicSource(source).slug,
+    sirenSource: sirenSource ? publicSource(sirenSource).slug : null,
     relationCount,
     profile: `${publicUrl}/acteurs/${actor.slug}`,
   };
@@ -22,12 +22,13 @@ export function actorJson(actor: Actor, publicUrl: string) {
 
 export function relationJson(relation: ActorRelation) {
   const { otherSources, ...told } = relation;
-  const others = otherSources.length === 0 ? {} : { otherSources: otherSources.map((one) => one.slug) };
+  const others =
+    otherSources.length === 0 ? {} : { otherSources: otherSources.map((one) => publicSource(one).slug) };
   return {
     ...told,
     from: relation.from.slug,
     to: relation.to.slug,
-    source: relation.source.slug,
+    source: publicSource(relation.source).slug,
     ...others,
   };
 }
@@ -35,7 +36,7 @@ export function relationJson(relation: ActorRelation) {
 /** Where an actor is established, as data; null for what is not known. */
 export function siteJson(site: ActorSite & { readonly source: FactSource; readonly mark: Mark }) {
   const { siret, label, commune, role, fromDate, untilDate, source, mark } = site;
-  return { siret, label, commune, role, fromDate, untilDate, source: source.slug, mark };
+  return { siret, label, commune, role, fromDate, untilDate, source: publicSource(source).slug, mark };
 }
 
 /** Every source that these rows cite, once, under its public name, in the order of their keys. */

@@ -1,4 +1,5 @@
 import { de } from '#kit/base/grammar.ts';
+import { sha256 } from '#kit/base/ids.ts';
 import type { FactSource } from './actor.rules.ts';
 import { newSlug } from './actor.rules.ts';
 
@@ -13,9 +14,10 @@ export function sourceName({
   return url === null && fileName.test(title) ? `Liste ${de(publisher)}` : title;
 }
 
-/** A source as open data and the public API give it. One whose key spells its file name was published so by a release, and stays as it was. */
+/** A source as open data and the public API give it. A stored key that spells the file's name is replaced too. */
 export function publicSource(source: FactSource): FactSource {
   const title = sourceName(source);
-  if (title === source.title || source.slug.startsWith(newSlug(source.title, new Set()))) return source;
-  return { ...source, title };
+  if (title === source.title) return source;
+  const namesFile = source.slug.startsWith(newSlug(source.title, new Set()));
+  return { ...source, title, slug: namesFile ? `liste-${sha256(source.slug).slice(0, 8)}` : source.slug };
 }

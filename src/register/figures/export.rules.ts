@@ -4,6 +4,7 @@ import { decimalEuros } from '#kit/base/money.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { attributionsOf, sourcesOf } from '../actors/json.rules.ts';
 import type { ActorName, FactSource, Mark } from '../core/actor.rules.ts';
+import { publicSource } from '../core/source-name.rules.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { type Column, sourceColumn } from '../model/export-columns.rules.ts';
 import type { FigureContent } from '../model/figure.rules.ts';
@@ -171,7 +172,7 @@ export function figureJson({ actor, indicator, content, source, ...one }: FileFi
     note: one.note,
     mark: one.mark,
     readOn: one.readOn,
-    source: source.slug,
+    source: publicSource(source).slug,
   };
 }
 
