@@ -109,7 +109,7 @@ export function playedSitting(world: World, slug = 'repetition'): PlayedSitting 
     },
     show: async (rank, { against, abstain, chair }) => {
       await act('call', (once) => callVote(world.ctx, president, { slug, rank, mode: 'ordinary', once }));
-      const count = { against, abstain, notTakingPart: 0, chairChoice: chair };
+      const count = { against, abstain, notTakingPart: 0, chairChoice: chair, countsSeen: 0 };
       await act('count', (once) => enterCount(world.ctx, clerk, { slug, rank, ...count, once }));
       await finish(rank);
     },

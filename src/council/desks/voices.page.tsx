@@ -101,7 +101,7 @@ export const postCount: Screen = async (visit) => {
     abstain: countIn(form.text('abstain')),
     notTakingPart: countIn(form.text('notTakingPart')),
     chairChoice: choiceIn(form.text('chair')),
-    countsSeen: form.text('countsSeen') === '' ? null : countIn(form.text('countsSeen')),
+    countsSeen: countIn(form.text('countsSeen')) ?? 0,
   };
   const entered = await enterCount(visit.ctx, visit.viewer, given);
   if (!entered.ok || form.text('close') === '') return answerAct(visit, entered);

@@ -159,8 +159,8 @@ export interface EnteredCount {
   readonly notTakingPart: number | null;
   /** What the chair of the item voted; null when the chair took no part or it is not noted. */
   readonly chairChoice: Choice | null;
-  /** How many counts had been entered when the form was drawn. Released programs do not send it. */
-  readonly countsSeen?: number | null;
+  /** How many counts had been entered when the form was drawn. */
+  readonly countsSeen: number;
   readonly once: string;
 }
 
@@ -219,8 +219,8 @@ function* refusalsOf(
   const vote = lastVote(item);
   if (vote?.state !== 'open' || vote.mode !== 'ordinary') yield { code: 'BALLOT_NOT_OPEN' };
   if (sitting.state !== 'opened') yield { code: 'SITTING_NOT_OPEN' };
-  const { against, abstain, notTakingPart, countsSeen = null } = given;
-  if (countsSeen !== null && countsSeen < (vote?.entered?.rank ?? 0)) yield { code: 'COUNT_CHANGED' };
+  const { against, abstain, notTakingPart, countsSeen } = given;
+  if (countsSeen < (vote?.entered?.rank ?? 0)) yield { code: 'COUNT_CHANGED' };
   if (against === null || abstain === null || notTakingPart === null) yield { code: 'COUNTS_INVALID' };
   else if (!fitsRoom(sitting, item, { against, abstain, notTakingPart }))
     yield { code: 'COUNTS_OVER_VOICES' };

@@ -36,7 +36,7 @@ function amountField(label: Label, min?: 0): FormField<Cents> {
   });
 }
 
-/** Any choice is read, even one that the list does not offer, and another text counts as blank, as released. */
+/** Any choice is read, even one that the list does not offer, and another text counts as blank. */
 function lenient(asked: FormField<Choice>, fallback: Choice): FormField<Choice> {
   return asked.asText().map<Choice>((text) => choices.find((one) => one === text) ?? fallback, String);
 }

@@ -6,7 +6,7 @@ import { criteriaOf, type Panel } from '../model/jury.rules.ts';
 
 export type Settings = Pick<Panel, 'grid' | 'readers' | 'dueOn'>;
 
-/** Null for none. Undefined in a post that lacks the field, which keeps the stored mark. */
+/** Null or undefined for none. */
 type TypedMark = number | null | undefined;
 
 /** A row of the form, as it was typed. */

@@ -19,8 +19,6 @@ import { contentHash, keyWithContent } from '../forms/submission-keys.ts';
 
 import { postedForm } from '../forms/uploaded-form.ts';
 
-import type { Form } from '../http/form.ts';
-
 import type { Visit } from '../http/visit.ts';
 import { type FormField, postedName } from './form-field.ts';
 import { asField, type FieldOrFields, type ValueOf } from './grouped-fields.ts';
@@ -105,12 +103,6 @@ export async function hiddenField(visit: Visit, name: string, parameter?: string
   const posted = await postedForm(visit);
   if (posted) return posted.text(name);
   return (parameter && visit.url.searchParams.get(parameter)) ?? '';
-}
-
-/** In `load`, the posted form if the button with this name sent it: for a `revise` that draws it again. */
-export async function formSentBy(visit: Visit, button: string): Promise<Form | undefined> {
-  const form = await visit.form();
-  return form.text(button) === '' ? undefined : form;
 }
 
 export function fieldFor<F extends FieldOrFields, Thing>(

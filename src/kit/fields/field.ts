@@ -112,7 +112,7 @@ export interface FieldOptions {
   readonly apiNote?: string;
   /** The most items that the API takes for a list. */
   readonly apiItemsMax?: number;
-  /** By the usual code: the fault to report in its place, where another was released. */
+  /** By the usual code: the fault to report in its place. */
   readonly faults?: Readonly<Record<string, FieldFault>>;
   /** Replace the type's way to read, show and compare one value. */
   readonly parseOne?: Parser | undefined;

@@ -333,7 +333,7 @@ export function isInvitation(query: URLSearchParams): boolean {
   return query.get('act') === invitationAct;
 }
 
-/** Tells a list's `recipients` whether the sender chose a dues reminder: `oui` or `non`. A post without that question lacks it. */
+/** Tells a list's `recipients` whether the sender chose a dues reminder: `oui` or `non`. */
 export const reminderParameter = 'relance';
 
 /** As the `modele` of a mailing, in place of a template's id: the month's posts and coming events. */

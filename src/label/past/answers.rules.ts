@@ -18,7 +18,6 @@ export interface IdentityAnswers {
   readonly territory: { readonly id: string } | null;
   readonly carrier: string;
   readonly departments: readonly string[];
-  /** Undefined in a post that lacks the field, which keeps the city abroad. */
   readonly place: LabelPlace;
   readonly about: Said;
 }
@@ -27,7 +26,6 @@ export interface StepAnswers
   extends Omit<StepFacts, 'details'>,
     Required<Pick<TransitionDetails, 'outsideCall' | 'thematic' | 'quotes' | 'rivalDates'>> {
   readonly until: PartialDate | null;
-  /** Undefined in a post that lacks the field. */
   readonly labelKind?: string | null | undefined;
   /** The item that the step waives. */
   readonly waiver: string | null;

@@ -22,9 +22,9 @@ export interface CallDetails {
   readonly text: Said;
   readonly opensOn: string;
   readonly closesOn: string;
-  /** The closing hour on that day. Undefined in a post that lacks it, which keeps the stored one. */
+  /** The closing hour on that day. */
   readonly closesAt?: string | null | undefined;
-  /** A founder without a company may apply, without a SIRET. Undefined in a post that does not say, which keeps the stored choice. */
+  /** A founder without a company may apply, without a SIRET. */
   readonly allowsFounders?: boolean | undefined;
   readonly places: number;
   readonly prize: Prize;

@@ -126,7 +126,7 @@ function callFields(visit: Visit, prizes: Prizes, edited?: PlaceCall): FormField
       const code = closingHourFault(call);
       return code && { field: 'closesAt', code };
     })
-    .check(({ closesOn, closesAt = live?.closesAt, allowsPast }) => {
+    .check(({ closesOn, closesAt, allowsPast }) => {
       if (closingHourFault({ closesOn, closesAt })) return false;
       const isPast = live !== null && isMovedToPast(live, { closesOn, closesAt }, visit.ctx.now());
       return isPast && !allowsPast && { field: 'closesOn', code: 'CLOSING_PASSED' };

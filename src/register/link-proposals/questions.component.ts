@@ -14,7 +14,7 @@ import { isTargetName, saysNone } from '../links/names.rules.ts';
 import { proposalWords, questionLabels } from './messages.ts';
 import { type CompanyLinks, type LinkAnswers, linkQuestions, shownNames } from './rules.ts';
 
-/** Null for a field that a post leaves out. */
+/** Undefined for a field that a post leaves out. */
 type Texts = Record<string, string | undefined>;
 
 const questions = codesOf(linkQuestions);
