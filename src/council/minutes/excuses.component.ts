@@ -1,5 +1,6 @@
 // The part of a form that says which absent members are excused: `excused-<seat>`.
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { versionField, versionOf } from '#kit/forms/form-version.ts';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { Form } from '#kit/http/form.ts';
 import { capitalised } from '../core/wording.rules.ts';
@@ -53,9 +54,13 @@ export function excuseFields(record: FullRecord, lang: Lang): ExcuseFields {
 
 /** The answers that differ from the record, by id of seat. */
 export function changedExcuses(record: FullRecord, form: Form): Map<string, boolean> {
+  // An unticked box sends nothing. The version tells that a page opened before the list was final showed it ticked.
+  const shown = form.text(versionField).split('.');
+  const isAnswered = (name: string): boolean =>
+    !record.areExcusesFinal || name in form.values || shown.includes(versionOf([name], { [name]: 'yes' }));
   return new Map(
     awaySeats(record)
-      .filter(({ number }) => !record.areExcusesFinal || `excused-${number}` in form.values)
+      .filter(({ number }) => isAnswered(`excused-${number}`))
       .map(({ id, number }) => [id, form.text(`excused-${number}`) !== ''] as const)
       .filter(([id, excused]) => excused !== record.excused.has(id)),
   );

@@ -239,12 +239,9 @@ story(
     await note(play, second);
     await note(play, third);
     await play.press('Ouvrir le point 1');
+    const before = await play.secretariat.get(`${play.base}/nominations`);
     await call(play, 'secret');
-    const late = await play.secretariat.post(`${play.base}/nominations`, {
-      rank: '1',
-      take: 'back',
-      once: 'late-take',
-    });
+    const late = await play.secretariat.submit(before, 'Ne plus définir comme nomination (point 1)');
     late.shows(refusalWords.KIND_AFTER_VOTE);
     assert.match(
       (await play.secretariat.get(`${play.base}/nominations`)).text,

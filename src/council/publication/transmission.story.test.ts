@@ -5,13 +5,14 @@ import { addItem, arrive, convene, draftSitting } from '../../../test/harness/co
 import { accepted, laterOn, seatAssembly } from '../../../test/harness/own-council.ts';
 import { newCouncil } from '../../../test/harness/real-assembly.ts';
 import { schemaAssertion } from '../../../test/harness/schemas.ts';
+import type { SeenForm } from '../../../test/harness/seen-form.ts';
 import { storedRows } from '../../../test/harness/stored.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { xsdFaults } from '../../../test/harness/xml-validator.ts';
 import { correctionWords } from '../corrections/messages.ts';
 import { findDeliberation } from '../deliberations/queries.ts';
-import { recordRefusals } from '../minutes/messages.ts';
+import { recordRefusals, recordWords } from '../minutes/messages.ts';
 import { deskWords } from '../sittings/desk.messages.ts';
 import { actesRefusals, actesWords as w } from './actes.messages.ts';
 import { actesRefusalWords } from './actes.rules.ts';
@@ -72,11 +73,11 @@ async function unzipped(clerk: Visitor, path: string): Promise<Record<string, Ui
 }
 
 /** The published extract names the excused member and the annexes, and the minutes' form cannot change the first. */
-async function checkExcuses(clerk: Visitor, base: string, slug: string): Promise<void> {
+async function checkExcuses(clerk: Visitor, writeUp: SeenForm, slug: string): Promise<void> {
   const act = `/conseil/deliberations/${slug}`;
   (await clerk.get(`${act}/extrait`)).shows('Absents excusés (1) : Membre 4', 'plan.pdf ; budget.csv');
   assert.equal((await clerk.raw((await clerk.get(act)).link('plan.pdf'))).status, 200);
-  const late = await clerk.post(`${base}/proces-verbal`, { 'excused-4': '' });
+  const late = await clerk.send(writeUp, { 'excused-4': false });
   assert.deepEqual(late.refusals(refusals), { _form: 'EXCUSES_FINAL' });
 }
 
@@ -106,9 +107,10 @@ onPeople('a clerk completes, publishes and transmits a sitting’s acts together
   });
   assert.equal((await storedRows(world, 'council.item_text')).length, ranks.length);
   assert.equal((await storedRows(world, 'council.actes_message')).length, 1);
+  const writeUp = (await clerk.get(`${base}/proces-verbal`)).form(recordWords.saveAll);
   const published = await clerk.send(completed.form(preparingWords.publishAll), { capacity: 'président' });
 
-  await checkExcuses(clerk, base, first);
+  await checkExcuses(clerk, writeUp, first);
 
   const archive = published.link(w.download);
   const files = await unzipped(clerk, archive);
