@@ -264,11 +264,7 @@ onPeople('a company abroad is imported, typed, mapped, exported and corrected', 
   await importOwn(lead, exported.replace('Vienne,AT', 'Lugano,CH'), 'acteurs.csv');
   const table = (await lead.get('/territoire/acteurs.csv')).body;
   await importOwn(lead, table.replace('Londres', 'Leeds'), 'organisations.csv');
-  const {
-    action,
-    fields: { city: _city, country: _country, ...released },
-  } = (await lead.get('/acteurs/ombrix/modifier')).form('Enregistrer');
-  await lead.post(action, { ...released, name: 'Ombrix Labs' });
+  await saveForm(lead, '/acteurs/ombrix/modifier', { name: 'Ombrix Labs' });
   assert.deepEqual(await placesByName(world), {
     Algolab: '29019',
     Brume: 'Leeds GB',

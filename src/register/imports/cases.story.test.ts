@@ -32,9 +32,10 @@ async function published(visitor: Visitor, path: string): Promise<Record<string,
   return parse((await visitor.get(path)).body, { columns: true, bom: true });
 }
 
-async function defineIndicator(lead: Visitor, nameFr: string, measure: string): Promise<void> {
+async function defineIndicator(lead: Visitor, nameFr: string, measure: string, topic = ''): Promise<void> {
   const given = {
     nameFr,
+    topic,
     definitionFr: 'Définition',
     countedFr: 'Tout',
     unitFr: 'unités',
@@ -159,7 +160,7 @@ onPeople(
     await defineIndicator(lead, 'Emplois salariés', 'number');
     const students = caseBytes('actors/students-column.csv');
     assert.equal(proposals(await beginImport(lead, students))['c2'], 'column:number:new');
-    await defineIndicator(lead, 'Étudiants', 'number');
+    await defineIndicator(lead, 'Étudiants', 'number', 'other');
     assert.equal(proposals(await beginImport(lead, students))['c2'], 'figure:etudiants');
     for (const [list, expected] of [
       [

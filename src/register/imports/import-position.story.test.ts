@@ -35,9 +35,7 @@ onPeople(
     await confirmImport(lead, preview);
     assert.deepEqual(await positions(), [{ latitude: 45.188, longitude: 5.7245 }]);
 
-    const { action, fields } = (await lead.get('/acteurs/alpha/modifier')).form('Enregistrer');
-    const { position: _, _undo, ...released } = fields;
-    assert.equal((await lead.post(action, { ...released, summary_fr: 'Des puces.' })).path, '/acteurs/alpha');
+    (await saveForm(lead, '/acteurs/alpha/modifier', { summary_fr: 'Des puces.' })).withStatus(200);
     assert.deepEqual(await positions(), [{ latitude: 45.188, longitude: 5.7245 }]);
     await saveForm(lead, '/acteurs/alpha/modifier', { position: '45.2, 5.8' });
     assert.deepEqual(await positions(), [{ latitude: 45.2, longitude: 5.8 }]);

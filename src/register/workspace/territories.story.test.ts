@@ -16,6 +16,7 @@ const indicator = {
   unitFr: 'personnes',
   measure: 'number',
   kind: 'end_of_year',
+  topic: 'other',
 };
 
 story('two territories list the same company, and each shows only its own register', async (world) => {

@@ -115,6 +115,7 @@ export const writers: Record<string, Move<Undo>> = {
         ...texts,
         measure: 'number',
         kind: 'on_date',
+        topic: name === 'Forces vives' ? 'other' : '',
       });
       const figure = { ...someSource, indicator, period: year, value, visibility: 'accounts' };
       (await team.post('/acteurs/orvalys/chiffres/nouveau', figure)).withStatus(200);
