@@ -113,7 +113,7 @@ story(
     const second = await office.post(`${audit}/rapport`, { report: 'Second rapport.' });
     assert.match(second.text, /Rapport du bilan du label, version 2.*31 décembre 2027/s);
     world.at('2027-12-16T23:00:00Z');
-    const late = await office.post(`${audit}/rapport`, { report: 'Troisième.' });
+    const late = await office.submit(second, 'Envoyer le rapport', { Rapport: 'Troisième.' });
     assert.equal(late.status, 422);
     assert.match(late.text, /Votre texte n’a pas été enregistré.*Troisième\./);
     assert.match(late.text, /ne peut plus être remplacé depuis le 16 décembre 2027/);
