@@ -48,6 +48,6 @@ story('a QR code names nobody, and checks somebody in for the event’s team alo
   (await door.submit(scanned, `${attendanceWords.checkIn.fr}, Zqana`)).shows(tickets.checkedIn);
   assert.equal((await stored()).attended, true);
   await door.submit((await door.get(ticket)).shows(tickets.used), `${attendanceWords.undo.fr}, Zqana`);
-  assert.equal((await holder.post(own.path, {})).root.querySelector('.event-ticket'), null);
+  assert.equal((await holder.post(own.path, { act: 'cancel' })).root.querySelector('.event-ticket'), null);
   (await door.get(ticket)).shows(tickets.cancelled);
 });

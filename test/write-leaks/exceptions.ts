@@ -115,7 +115,22 @@ export const conflictTests: Readonly<Record<string, string>> = {
   '/territoire/perimetre/modifier': 'src/register/settings/perimeter-conflict.story.test.ts',
 };
 
-/** By route and name, the hidden fields that carry an answer of the person, with what the post does without it: never more published, paid or mailed. */
-export const hiddenAnswers: Readonly<Record<string, string>> = {
-  '/acteurs/imports/:id/application difference': 'imports nothing, and makes the preview again',
-};
+/**
+ * The hidden fields that carry a part of the answer, as `<route> <name>`, each with what the post does without it. That is never more
+ * published, paid or mailed.
+ */
+export const hiddenAnswers: readonly (readonly [RegExp, string])[] = [
+  [/^\/acteurs\/imports\/:id\/application difference$/, 'imports nothing, and makes the preview again'],
+  [/^\/chiffres\/gestion\/nouveau indicateur$/, 'makes the new indicator’s key from its name'],
+  [/\/presences attended$/, 'marks nobody as present'],
+  [/ version-\w+$/, 'leaves that line of a review as it is'],
+  [/ former\.\w+$/, 'saves the private draft without that earlier wording'],
+  [/^\/appels\/brouillons\/:slug\/:page .*\.(count|key)$/, 'saves the private draft without those rows'],
+  [/\/selection\/courriel list$/, 'saves the draft without its selection'],
+  [/\/notes\/:id\/noms listed$/, 'leaves the answers about unticked names as they are'],
+  [
+    /(\/faits|\/mon-entreprise\/chiffres) conteste$/,
+    'asks the team to add the value, without disputing the other',
+  ],
+  [/\/dossier\/chiffres\/:key\/registre present$/, 'keeps the count without putting it in the dossier'],
+];

@@ -41,7 +41,8 @@ for (const [route, own] of Map.groupBy(probes, (probe) => probe.route)) {
     test(`POST ${route} without one of its hidden fields is refused, or stores the same`, () => {
       const faults = omitted.filter(
         ({ name, status, differences }) =>
-          status >= 500 || (differences.length > 0 && !(`${route} ${name}` in hiddenAnswers)),
+          status >= 500 ||
+          (differences.length > 0 && !hiddenAnswers.some(([field]) => field.test(`${route} ${name}`))),
       );
       assert.deepEqual(faults, []);
     });

@@ -2,6 +2,7 @@
 import type { HTMLElement } from 'node-html-parser';
 import type { SentForm } from '../harness/visitor.ts';
 import type { Changes } from './changes.ts';
+import { nameOf } from './field-edits.ts';
 
 export interface OmittedField {
   readonly name: string;
@@ -60,9 +61,12 @@ export async function omitHiddenFields(
   markup: readonly HTMLElement[],
   control: Changes,
 ): Promise<OmittedField[]> {
-  const inputs = markup.flatMap((one) => one.querySelectorAll('input[type=hidden]'));
-  const hidden = [...new Set(inputs.map((one) => one.getAttribute('name') ?? ''))].filter((name) =>
-    form.body.has(name),
+  const controls = (selector: string) => markup.flatMap((one) => one.querySelectorAll(selector));
+  const isSent = (one: HTMLElement): boolean => form.body.get(nameOf(one)) === one.getAttribute('value');
+  // Another form at the same address may have a hidden field with the name of the button that was pressed.
+  const pressed = controls('button').filter(isSent).map(nameOf);
+  const hidden = [...new Set(controls('input[type=hidden]').map(nameOf))].filter(
+    (name) => form.body.has(name) && !pressed.includes(name),
   );
   const groups = Map.groupBy(hidden, (name) => (kitFields.includes(name) ? 'once' : name));
   const omitted: OmittedField[] = [];

@@ -51,6 +51,7 @@ const cancellationForm: DeclaredForm<Linked> = fieldForm({
   load: linked,
   form: ({ lang, path }) => ({
     path,
+    hidden: { act: 'cancel' },
     intro: agendaWords.notYours[lang],
     button: { label: agendaWords.cancel[lang], kind: 'danger' },
   }),
@@ -128,7 +129,7 @@ export const showRegistration: Screen = async (visit) => registrationPage(visit,
 
 export const postRegistration: Screen = byField('act', {
   correct: correctionForm.postOn(registrationPage),
-  '': cancellationForm.postOn(showRegistration),
+  cancel: cancellationForm.postOn(showRegistration),
 });
 
 /** GET /agenda/inscription/:token/evenement.ics */

@@ -182,7 +182,7 @@ onPeople('guests are told of a move, a cancellation and a deletion, once each', 
   await expectMail('cancelled', ['leo', 'zoe']);
   await take('publish');
   await expectMail('restored', ['leo', 'zoe']);
-  await world.visitor().post(own.path, {});
+  await world.visitor().post(own.path, { act: 'cancel' });
   await deliver(world);
   await take('delete');
   await expectMail('cancelled', ['zoe']);
