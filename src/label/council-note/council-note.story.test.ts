@@ -154,7 +154,7 @@ story(
     const lowered = { [form.named((lang) => w.votedAmount[lang]('Financer le salon'))]: '40 000' };
     await team.send(form, lowered);
     await team.send(form, lowered);
-    (await team.get(note.path)).shows('100 000').lacks(w.settle);
+    (await team.get(note.path)).shows('90 000', 'Financer le salon (50 000 €)').lacks(w.settle);
     assert.deepEqual(await pledged(world, council), [5_000_000n, 4_000_000n, null]);
     const docx = unzipSync(await team.download(`/candidatures/${slug}/dossier.docx`));
     assert.match(

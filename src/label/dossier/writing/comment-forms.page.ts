@@ -5,12 +5,12 @@ import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
-import { found } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type Discussion, discussionAddress, ownDiscussion } from './access.page.ts';
 import { addComment, changeComment } from './actions.ts';
 import { writingWords as w, writingRefusals } from './messages.ts';
-import type { CommentChange, QuestionComment } from './rules.ts';
+import { type CommentChange, mayChangeComment, type QuestionComment } from './rules.ts';
 
 interface OnComment extends Discussion {
   /** Undefined if it was removed meanwhile. */
@@ -45,7 +45,11 @@ export const commentAddition: DeclaredForm<Discussion> = fieldForm({
 });
 
 export const commentCorrection: DeclaredForm<OnComment> = fieldForm({
-  load: loadComment,
+  load: async (visit) => {
+    const loaded = await loadComment(visit);
+    if (!mayChangeComment(visit.viewer, found(loaded.comment), 'corrected')) throw new Stop('FORBIDDEN');
+    return loaded;
+  },
   fields: { said: textField(w.text) },
   form: ({ lang }, { path, from, comment }) => ({
     path: `${path}/commentaires`,
