@@ -14,7 +14,7 @@ import { usualAddress } from '../harness/addresses.ts';
 import { exampleMandate, readersOf } from '../harness/readers.ts';
 import { SeenForm } from '../harness/seen-form.ts';
 import { storedRow } from '../harness/stored.ts';
-import { rowsOf } from '../harness/table-steps.ts';
+import { cellsNow, rowsOf } from '../harness/table-steps.ts';
 import type { SeenPage, Visitor } from '../harness/visitor.ts';
 import { onPeople, story } from '../harness/world.ts';
 
@@ -203,8 +203,9 @@ onPeople(
     );
     assert.equal(cases.filter((one) => one.own).length, 3);
     for (const { key, own, text, table } of cases) {
+      const seen = (await cellsNow(lead, id, [key]))[key];
       const send = async (isTyped?: boolean, isPasted = ''): Promise<GridAnswer> => {
-        const rows = JSON.stringify([{ id, cells: [{ column: key, text, isTyped }] }]);
+        const rows = JSON.stringify([{ id, cells: [{ column: key, text, seen, isTyped }] }]);
         return JSON.parse((await lead.post(`${table}/cellules.json`, { rows, isPasted })).body);
       };
       assert.ok((await send()).rows[0].faults[key], `${key} ${text}`);
