@@ -19,7 +19,7 @@ onPeople(
   async (world) => {
     const team = await world.enter('mandate/territory-lead');
     const visitor = world.visitor();
-    await team.post(taxonomy, { domain: 'industry', nameFr: 'Robotique' });
+    await team.post(taxonomy, { domain: 'industry', nameFr: 'Robots' });
     await team.post(taxonomy, { domain: 'energy', nameFr: 'Éolien' });
     const choices = 'Quantique\nPêche\nSaaS';
     await saveForm(team, '/territoire/colonnes/nouvelle', {
@@ -31,7 +31,7 @@ onPeople(
     await saveForm(team, '/territoire/colonnes/nouvelle', { nameFr: 'Avis', type: 'text' });
     await save(
       team,
-      [null, { name: 'Alpha', kind: 'Start-up', domains: 'Robotique', col_2: 'zqsecret' }],
+      [null, { name: 'Alpha', kind: 'Start-up', domains: 'Robots', col_2: 'zqsecret' }],
       [null, { name: 'Beta', kind: 'Start-up', domains: 'Éolien', col_1: 'Pêche' }],
       [
         null,
@@ -42,7 +42,7 @@ onPeople(
           summary_fr: 'Des bras robotisés.',
         },
       ],
-      [null, { name: 'Delta', kind: 'Start-up', domains: 'Robotique', visibility: 'Équipe seulement' }],
+      [null, { name: 'Delta', kind: 'Start-up', domains: 'Robots', visibility: 'Équipe seulement' }],
     );
     const found = (q: string) => listedNames(visitor, `/acteurs.json?sort=name&q=${encodeURIComponent(q)}`);
     for (const q of ['robotics', 'robot', 'Robotique', 'robotiques'])
@@ -57,7 +57,7 @@ onPeople(
     assert.equal((await rowsOf(team, 'q=robotics')).length, 3);
 
     const missing = async () => (await untranslatedNames(world.ctx)).map((name) => name.fr);
-    assert.deepEqual(await missing(), ['Éolien', 'Robotique', 'Thèmes', 'Quantique', 'Pêche', 'SaaS']);
+    assert.deepEqual(await missing(), ['Éolien', 'Robots', 'Thèmes', 'Quantique', 'Pêche', 'SaaS']);
     (await visitor.get('/en/acteurs')).lacks(w.translate);
     const form = (await team.follow(await team.get('/en/acteurs'), w.translate)).form(w.save);
     const wind = await storedRow(world, 'register.subdomain', { name_fr: 'Éolien' });
@@ -71,7 +71,7 @@ onPeople(
       'en-col_1-choice_3': 'SaaS',
       'en-col_1': 'Thèmes',
     });
-    assert.deepEqual(await missing(), ['Robotique', 'Quantique']);
+    assert.deepEqual(await missing(), ['Robots', 'Quantique']);
     for (const q of ['power', 'éolien', 'fishing']) assert.deepEqual(await found(q), ['Beta'], q);
     (await visitor.get('/en/acteurs')).shows('Wind power', 'Fishing');
 

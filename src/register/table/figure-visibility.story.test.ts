@@ -71,7 +71,7 @@ onPeople('figures imported earlier become confidential or public for a selection
   });
   assert.equal((await audiences(lead))[turnover], 'mixed');
   const [first, second] = await rowsOf(lead);
-  assert.deepEqual([first?.confidential?.includes('turnover'), second?.confidential], [true, undefined]);
+  assert.deepEqual([first?.confidential?.includes('turnover_2025'), second?.confidential], [true, undefined]);
   const { root } = await lead.get(`/territoire/acteurs?fiche=${first?.key}`);
   const marked = root.querySelectorAll('.list tbody tr').filter((row) => row.querySelector('td .padlock'));
   assert.deepEqual(

@@ -122,7 +122,6 @@ onPeople(
       beaucoup: 'NUMBER_UNREAD',
       '1-2 M€': 'NUMBER_UNREAD',
       '-5000': 'VALUE_NEGATIVE',
-      '850,000': 'NUMBER_AMBIGUOUS',
       '2 M$': 'CURRENCY_UNKNOWN',
       '99999999999999': 'NUMBER_TOO_LARGE',
     };
@@ -134,6 +133,13 @@ onPeople(
           raised_2025: raisedFaults.TOO_SMALL.fr,
         },
       );
+    const faultOf = async (isTyped: boolean): Promise<string> => {
+      const rows = [{ id: algolab?.id, cells: [{ column: 'turnover_2025', text: '850,000', isTyped }] }];
+      const answer = await lead.post(`${table}/cellules.json`, { rows: JSON.stringify(rows) });
+      return JSON.parse(answer.body).rows[0].faults.turnover_2025;
+    };
+    assert.match(await faultOf(true), /deux façons\. Écrivez 850\s000 ou 850\./);
+    assert.equal(await faultOf(false), amountFaults.NUMBER_AMBIGUOUS.fr);
     assert.deepEqual(await facts(world), []);
 
     const selection = `${table}/selection/valeur?selection=lignes&ligne=${algolab?.key}_${bioxa?.key}`;
