@@ -3,6 +3,7 @@ import { editorWords } from '#site/core/editor.messages.ts';
 import { axesWords } from '#site/pages/axes.messages.ts';
 import { defaultAxes } from '#site/public.ts';
 import { ownProgramme } from '../../../test/harness/own-programme.ts';
+import { publishPage } from '../../../test/harness/page-steps.ts';
 import { pdfText } from '../../../test/harness/pdf-text.ts';
 import { onEmpty, story, type World } from '../../../test/harness/world.ts';
 import { type ProgrammeFile, programmeFileShape } from '../core/file.rules.ts';
@@ -53,7 +54,7 @@ onEmpty('the office rewords an axis, in a draft first, and goes back to the defa
   await office.send((await office.get('/site/pages/programme/en-tete')).form(editorWords.save), {
     titleFr: 'Cap',
   });
-  await office.post('/site/pages/programme/brouillon', {});
+  await publishPage(office, '/site/pages/programme');
   assert.deepEqual(await name(), { fr: 'Croissance & export', en: 'Croissance & export' });
   await office.send(
     (await save({ accelerationNameFr: '', accelerationNameEn: '' })).form(editorWords.publish),

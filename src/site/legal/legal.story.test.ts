@@ -7,6 +7,7 @@ import { accessibilityLevels } from '#kit/http/messages.ts';
 import { retentionWords } from '#people/privacy/messages.ts';
 import { purposeFaults } from '../../../test/harness/catalogue.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
+import { publishPage } from '../../../test/harness/page-steps.ts';
 import { canReadPdf, pdfText } from '../../../test/harness/pdf-text.ts';
 import { switchArea } from '../../../test/harness/site-steps.ts';
 import { lastEntry } from '../../../test/harness/stored.ts';
@@ -94,7 +95,7 @@ onPeople(
       .shows(publisher.processorsFr, missingWords.host)
       .lacks(missingWords.phone, missingWords.director, legalWords.editedNotice);
     await save(administrator, '/site/pages/mentions-legales/en-tete', { titleFr: 'Nos mentions' });
-    await administrator.post('/site/pages/mentions-legales/brouillon', {});
+    await publishPage(administrator, '/site/pages/mentions-legales');
     (await administrator.get('/mentions-legales')).shows(legalWords.editedNotice);
     (await world.visitor().get('/mentions-legales')).lacks(legalWords.editedNotice);
 
