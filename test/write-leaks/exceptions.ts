@@ -133,4 +133,10 @@ export const hiddenAnswers: readonly (readonly [RegExp, string])[] = [
     'asks the team to add the value, without disputing the other',
   ],
   [/\/dossier\/chiffres\/:key\/registre present$/, 'keeps the count without putting it in the dossier'],
+  [/^\/acteurs\/:slug\/chiffres\/nouveau replaces$/, 'adds the figure beside the one that it would correct'],
+  [/\/questions\/:key\/commentaires act$/, 'adds a private comment instead of correcting one'],
+  [/\/suivre-une-recherche\/:token act$/, 'stops the mail, as the link in each message does'],
+  [/\/hypotheses (poids-\w+|seuil|places)$/, 'keeps the private simulation without that hypothesis'],
+  [/^\/listes\/vue requete$/, 'saves the team’s view without filters'],
+  [/\/questionnaire key$/, 'adds the question instead of changing one'],
 ];
