@@ -91,7 +91,7 @@ onEmpty('bad input names its cause, loses nothing and leaves the link usable', a
     [{ Couleur: 'bleu' }, 'code de couleur'],
     [{ 'Slogan, en français': '<b>Fort</b>' }, 'HTML'],
     [{ 'Périmètre du territoire': 'Nullepart\nZzyzx' }, 'Zzyzx'],
-    [{ 'Votre adresse électronique': 'anna' }, 'Saisissez une adresse électronique'],
+    [{ 'Votre adresse électronique': 'anna' }, 'Saisissez une adresse e-mail'],
     [{ 'Un territoire': false, 'Un programme': false, 'Un conseil': false }, 'au moins une case'],
   ] as const;
   for (const [change, message] of cases) {
