@@ -52,7 +52,7 @@ export function excuseFields(record: FullRecord, lang: Lang): ExcuseFields {
   };
 }
 
-/** The answers that differ from the record, by id of seat. */
+/** The answers that differ from the record, by id of seat. `form` is the post as received, with its version. */
 export function changedExcuses(record: FullRecord, form: Form): Map<string, boolean> {
   // An unticked box sends nothing. The version tells that a page opened before the list was final showed it ticked.
   const shown = form.text(versionField).split('.');

@@ -64,8 +64,10 @@ export const writeUpForm: DeclaredForm<MinutesDraft> = declareForm({
       button: { label: recordWords.saveAll[lang], kind: 'secondary' },
     };
   },
-  act: ({ ctx, viewer }, { record }, sent) =>
-    saveWriteUp(ctx, viewer, { record, excuses: changedExcuses(record, sent.form) }, sent),
+  act: async (visit, { record }, sent) => {
+    const excuses = changedExcuses(record, await visit.form());
+    return saveWriteUp(visit.ctx, visit.viewer, { record, excuses }, sent);
+  },
   refusals: recordRefusals,
   back: (_visit, { record }) => addressOf(record.sitting, '/proces-verbal'),
 });

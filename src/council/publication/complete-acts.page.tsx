@@ -45,8 +45,10 @@ export const completeActsForm = declareForm({
       button: { label: w.saveAll, kind: 'secondary' },
     };
   },
-  act: ({ ctx, viewer }, acts, sent) =>
-    completeActs(ctx, viewer, { ...acts, excuses: changedExcuses(acts.held.record, sent.form) }, sent),
+  act: async (visit, acts, sent) => {
+    const excuses = changedExcuses(acts.held.record, await visit.form());
+    return completeActs(visit.ctx, visit.viewer, { ...acts, excuses }, sent);
+  },
   refusals: {
     ...recordRefusals,
     ...refusalsIn(deliberationFormWords),

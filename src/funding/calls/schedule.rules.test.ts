@@ -22,14 +22,14 @@ const thirds: ScheduleLine[] = [
 ];
 
 /** Each row is `basis share months`, with a dash for a blank. */
-function read(rows: readonly string[], held: readonly ScheduleLine[] = []): ReturnType<typeof readCall> {
+function read(rows: readonly string[]): ReturnType<typeof readCall> {
   const fields = rows.flatMap((row, index) =>
     ['basis', 'share', 'months'].map((name, rank) => [
       `schedule-${index + 1}-${name}`,
       (row.split(' ')[rank] ?? '').replace('-', ''),
     ]),
   );
-  return readCall(formOf(new URLSearchParams([...Object.entries(call), ...fields])), undefined, held);
+  return readCall(formOf(new URLSearchParams([...Object.entries(call), ...fields])));
 }
 
 test('the last payment takes the rest, and the form shows a schedule as it reads it', () => {
@@ -53,10 +53,10 @@ test('a schedule that does not add up, or is out of order, is refused on its fie
   }
 });
 
-test('blank rows remove a schedule, and a form without the rows keeps it', () => {
+test('blank or absent rows give no schedule', () => {
   assert.deepEqual(
-    [read(['- - -'], thirds), read([], thirds)].map((one) => one.ok && one.value.rules.schedule),
-    [undefined, thirds],
+    [read(['- - -']), read([])].map((one) => one.ok && one.value.rules.schedule),
+    [undefined, undefined],
   );
 });
 
