@@ -13,5 +13,8 @@ export const refusals = {
 };
 
 /** GET /acteurs/:slug/mise-en-relation, which people may have kept or shared. */
-export const toRequestForm: Screen = async (visit) =>
-  redirect(visit, `${requestPath}?${new URLSearchParams({ company: visit.params['slug'] ?? '' })}`);
+export const toRequestForm: Screen = async (visit) => {
+  // `checkOwner` replaces a team-only slug in `params`: repeating that one would tell that the company exists.
+  const [, , company = ''] = visit.path.split('/');
+  return redirect(visit, `${requestPath}?${new URLSearchParams({ company })}`);
+};
