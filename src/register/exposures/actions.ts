@@ -61,6 +61,8 @@ export function closeExposures(requester: Requester, once: string): Done {
     events: { event: 'exposures.closed', subject: exposuresSubject, data: { territory } },
     work: async (tx) => {
       const writer = await openWriter(tx, requester);
+      const listed = [...(await readExposures(writer)), ...(await readDossierFigures(writer, territory))];
+      if (listed.length === 0) return refuse('ALREADY_DONE');
       // A need's row also says who hid it.
       await sql`update register.hidden_item as h set exposed_by = null, hidden_at = null, texts = null
         where h.hidden_at is not null and ${ownedActor(writer, 'h.actor_id')}`.execute(tx);
