@@ -115,28 +115,8 @@ export const conflictTests: Readonly<Record<string, string>> = {
   '/territoire/perimetre/modifier': 'src/register/settings/perimeter-conflict.story.test.ts',
 };
 
-/**
- * The hidden fields that carry a part of the answer, as `<route> <name>`, each with what the post does without it. That is never more
- * published, paid or mailed.
- */
-export const hiddenAnswers: readonly (readonly [RegExp, string])[] = [
-  [/^\/acteurs\/imports\/:id\/application difference$/, 'imports nothing, and makes the preview again'],
-  [/^\/chiffres\/gestion\/nouveau indicateur$/, 'makes the new indicator’s key from its name'],
-  [/\/presences attended$/, 'marks nobody as present'],
-  [/ version-\w+$/, 'leaves that line of a review as it is'],
-  [/ former\.\w+$/, 'saves the private draft without that earlier wording'],
-  [/^\/appels\/brouillons\/:slug\/:page .*\.(count|key)$/, 'saves the private draft without those rows'],
-  [/\/selection\/courriel list$/, 'saves the draft without its selection'],
-  [/\/notes\/:id\/noms listed$/, 'leaves the answers about unticked names as they are'],
-  [
-    /(\/faits|\/mon-entreprise\/chiffres) conteste$/,
-    'asks the team to add the value, without disputing the other',
-  ],
-  [/\/dossier\/chiffres\/:key\/registre present$/, 'keeps the count without putting it in the dossier'],
-  [/^\/acteurs\/:slug\/chiffres\/nouveau replaces$/, 'adds the figure beside the one that it would correct'],
-  [/\/questions\/:key\/commentaires act$/, 'adds a private comment instead of correcting one'],
-  [/\/suivre-une-recherche\/:token act$/, 'stops the mail, as the link in each message does'],
-  [/\/hypotheses (poids-\w+|seuil|places)$/, 'keeps the private simulation without that hypothesis'],
-  [/^\/listes\/vue requete$/, 'saves the team’s view without filters'],
-  [/\/questionnaire key$/, 'adds the question instead of changing one'],
-];
+/** By route and name, the hidden fields without which a post publishes or mails less, with what it then does. */
+export const hiddenAnswers: Readonly<Record<string, string>> = {
+  '/acteurs/imports/:id/application difference': 'imports nothing, and makes the preview again',
+  '/territoire/suivre-une-recherche/:token act': 'stops the mail, as the link in each message does',
+};

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { root } from '../kinds.ts';
 import { conflictTests, hiddenAnswers } from './exceptions.ts';
+import { publishesPaysOrMails } from './hidden-fields.ts';
 import { fewSteps, listLength } from './long-lists.ts';
 import type { Probe } from './probe.ts';
 
@@ -38,11 +39,10 @@ for (const [route, own] of Map.groupBy(probes, (probe) => probe.route)) {
     });
   const omitted = own.flatMap(({ checks }) => checks.omitted);
   if (omitted.length > 0)
-    test(`POST ${route} without one of its hidden fields is refused, or stores the same`, () => {
+    test(`POST ${route} without one of its hidden fields is refused, or publishes, pays and mails the same`, () => {
       const faults = omitted.filter(
         ({ name, status, differences }) =>
-          status >= 500 ||
-          (differences.length > 0 && !hiddenAnswers.some(([field]) => field.test(`${route} ${name}`))),
+          status >= 500 || (differences.some(publishesPaysOrMails) && !(`${route} ${name}` in hiddenAnswers)),
       );
       assert.deepEqual(faults, []);
     });

@@ -1,4 +1,4 @@
-// Sends a form again without each of its hidden fields. `forms.test.ts` requires a refusal, or the same stored result.
+// Sends a form again without each of its hidden fields. `forms.test.ts` requires a refusal, or the same publications, money and mail.
 import type { HTMLElement } from 'node-html-parser';
 import type { SentForm } from '../harness/visitor.ts';
 import type { Changes } from './changes.ts';
@@ -17,6 +17,17 @@ type Sent = Changes & { readonly status: number };
 const kitFields = ['once', '_typing'];
 /** Ids, hashes and the secrets of links. */
 const randomText = /[\w-]{32,}/g;
+
+const effects = [
+  /^people\.(outbox_message\.|mailing\.state)/,
+  /^(funding\.(?!draft\.)|register\.(dues_payment|membership)\.)/,
+  /^site\.|\.(visibility|confidential|state|publi\w+)$/,
+];
+
+/** A hidden field may also carry a part of the answer, such as a row of a private draft, which is then not stored. */
+export function publishesPaysOrMails(column: string): boolean {
+  return effects.some((effect) => effect.test(column));
+}
 
 function without(body: SentForm['body'], names: readonly string[]): SentForm['body'] {
   const copy = body instanceof FormData ? new FormData() : new URLSearchParams();
