@@ -6,8 +6,7 @@ import { kindOf } from './import-table.ts';
 import { readSources } from './read-imports.ts';
 
 const exceptions = {
-  'it is no form':
-    'events/api/events.page.ts events/api/registrations.page.ts people/oidc/oidc.page.tsx',
+  'it is no form': 'events/api/events.page.ts events/api/registrations.page.ts people/oidc/oidc.page.tsx',
   'sending is its subject, and it gives its own count': `people/outbox/mailing.page.tsx people/sign-in/session.page.tsx
     register/access/invitation.page.tsx`,
   'a shared form says it': `council/member-import/import.page.tsx council/member-import/renewal.page.tsx

@@ -236,7 +236,7 @@ async function* figuresOf(
   actors: readonly NamedHolder[],
   audience: Audience,
 ): AsyncGenerator<FileFigure[]> {
-  const indicators = withBuiltIn(await readIndicators(ctx.db, ctx.territory)).map(asTotalled);
+  const indicators = withBuiltIn(await readIndicators(ctx.db, ctx.territory));
   for await (const some of withProgress(ctx, actors.length, inBatches(actors, 500))) {
     const ids = some.map((one) => one.id);
     const read = await readFigures(ctx, audience, ids);
@@ -253,7 +253,9 @@ function fileFigures(
   const place = (one: FileFigure): number => indicators.findIndex(({ code }) => code === one.indicator.code);
   const own = years.flatMap((year) =>
     [...year.shown, ...year.competing].flatMap((one) => {
-      const indicator = indicatorOfYear(year, indicators);
+      // A figure stays under the indicator that it was entered for.
+      const totalled = one.code === null && indicatorOfYear(year, indicators);
+      const indicator = totalled ? asTotalled(totalled) : indicators.find(({ code }) => code === one.code);
       return indicator ? [{ ...one, actor: { slug, name }, indicator, shown: year.shown.includes(one) }] : [];
     }),
   );
