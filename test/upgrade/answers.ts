@@ -19,9 +19,6 @@ export interface Reading {
   readonly data?: unknown;
 }
 
-/** The file of figures includes company facts, and adds this to what an indicator counts. Up to 0.10, it did so only on request. */
-const factsNote = / Comprend aussi les données publiques de .*? toute l’entreprise\./g;
-
 export async function read(visitor: Visitor, path: string, cookie: string): Promise<Reading> {
   const response = await visitor.raw(path, { headers: { cookie } });
   const { status, headers } = response;
@@ -32,8 +29,7 @@ export async function read(visitor: Visitor, path: string, cookie: string): Prom
     return { status, page: new SeenPage(status, path, await response.text(), headers) };
   if (type.includes('json')) return { status, data: await response.json() };
   if (!type.includes('csv')) return { status, data: sha256(Buffer.from(await response.arrayBuffer())) };
-  const whole = await response.text();
-  const text = path.endsWith('/acteurs/chiffres.csv') ? whole.replace(factsNote, '') : whole;
+  const text = await response.text();
   const delimiter = /[;,]/.exec(text)?.[0] ?? ',';
   return { status, data: parse(text, { bom: true, columns: true, delimiter }) };
 }

@@ -14,7 +14,6 @@ import { isSummaryRow } from '../tables/layout.ts';
 import { type SheetHead, storeSheets } from '../tables/read-sheets.ts';
 import { isAboutHeader, sentColumns } from './answers.ts';
 import { importRows, whyUnread } from './cells.ts';
-import { firstRowField } from './first-row.ts';
 import { settledRefusals } from './mail-refusals/consent.ts';
 import { refusalWords } from './mail-refusals/messages.ts';
 import type { MailRefusal } from './mail-refusals/rows.ts';
@@ -26,6 +25,7 @@ import { hasColumns, openFaults, type Review, reviewChoices } from './review.ts'
 import { type ChosenRow, type ChosenRows, readRows } from './rows.ts';
 import type { ImportFile, ImportPlan, ImportResult, ImportSpec } from './spec.ts';
 import { type Choices, noHeader } from './target.ts';
+import { firstRowField } from './unclear-columns/first-row.ts';
 import { textsAround } from './units.ts';
 
 export interface Draft<Open> {

@@ -15,7 +15,6 @@ import {
   askUnreadColumns,
   doubleQuestion,
 } from './doubts.ts';
-import { askFirstRow } from './first-row.ts';
 import { guessFields } from './guess.ts';
 import { mailRefusalField, withMailRefusals } from './mail-refusals/columns.ts';
 import { choiceFaultWords } from './messages.ts';
@@ -25,9 +24,10 @@ import { withoutImplausibleUnits } from './plausible-units.ts';
 import { likeness, sampleRows, withUnit } from './propose.ts';
 import { Questions, skipsPage } from './questions.ts';
 import { type ChosenRows, rowFilter } from './rows.ts';
-import { withServedColumns } from './shared-columns.ts';
 import { withSuggestions } from './suggestions.ts';
 import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from './target.ts';
+import { askFirstRow } from './unclear-columns/first-row.ts';
+import { withServedColumns } from './unclear-columns/shared-columns.ts';
 import { textsAround } from './units.ts';
 import { chosenValue, type UnknownValue, unknownValues, withValues } from './values.ts';
 

@@ -7,7 +7,6 @@ import { type ChoiceFault, isAboutHeader, questionFault, sentColumns } from '#ki
 import { choicesPage } from '#kit/imports/choices-page.tsx';
 import { choicesSeen, undoesOtherChoices } from '#kit/imports/choices-seen.ts';
 import { samplesOf } from '#kit/imports/column-values.ts';
-import { firstRowField } from '#kit/imports/first-row.ts';
 import { choiceWords, importRefusals } from '#kit/imports/messages.ts';
 import { sampleRows } from '#kit/imports/propose.ts';
 import { skipsPage } from '#kit/imports/questions.ts';
@@ -15,6 +14,7 @@ import { answeredChoices, type Given, hasColumns, type Review, reviewChoices } f
 import type { ChosenRows } from '#kit/imports/rows.ts';
 import { withoutNameLinks } from '#kit/imports/rows.ts';
 import { type Choices, type ImportTarget, noHeader } from '#kit/imports/target.ts';
+import { firstRowField } from '#kit/imports/unclear-columns/first-row.ts';
 import { progressField } from '#kit/jobs/job-request.ts';
 import { redirectProgramsTo, reportProgress } from '#kit/jobs/progress.ts';
 import { storeSheetRows } from '#kit/tables/stored-rows.ts';

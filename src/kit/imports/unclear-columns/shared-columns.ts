@@ -1,13 +1,13 @@
 // A column of units, of currencies or of years describes other columns. Where it could describe several, the page asks which.
-import { statedUnit } from '../base/currency.ts';
-import type { Said } from '../base/i18n.ts';
-import type { StoredRows } from '../tables/stored-rows.ts';
-import { columnName } from './answers.ts';
-import { mostly, testedMax } from './column-values.ts';
-import { yearsOfHeading } from './periods.ts';
-import { type Ask, questionName, type ValueOption } from './questions.ts';
-import { headingWords } from './status-words.ts';
-import { type ColumnChoice, fieldOf, type ImportTarget } from './target.ts';
+import { statedUnit } from '../../base/currency.ts';
+import type { Said } from '../../base/i18n.ts';
+import type { StoredRows } from '../../tables/stored-rows.ts';
+import { columnName } from '../answers.ts';
+import { mostly, testedMax } from '../column-values.ts';
+import { yearsOfHeading } from '../periods.ts';
+import { type Ask, questionName, type ValueOption } from '../questions.ts';
+import { headingWords } from '../status-words.ts';
+import { type ColumnChoice, fieldOf, type ImportTarget } from '../target.ts';
 
 type Columns = readonly ColumnChoice[];
 

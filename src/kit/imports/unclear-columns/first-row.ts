@@ -1,11 +1,11 @@
 // A first row without any known heading may be the first record of a list that has no header.
-import type { SheetHead } from '../tables/read-sheets.ts';
-import type { ChoiceFault } from './answers.ts';
-import { mostly, samplesOf } from './column-values.ts';
-import { namesOtherThing, reducedField } from './guess.ts';
-import type { Ask } from './questions.ts';
-import { headingWords } from './status-words.ts';
-import { headingField, type ImportTarget } from './target.ts';
+import type { SheetHead } from '../../tables/read-sheets.ts';
+import type { ChoiceFault } from '../answers.ts';
+import { mostly, samplesOf } from '../column-values.ts';
+import { namesOtherThing, reducedField } from '../guess.ts';
+import type { Ask } from '../questions.ts';
+import { headingWords } from '../status-words.ts';
+import { headingField, type ImportTarget } from '../target.ts';
 
 /** With the answer `data`, the file is read without a header. */
 export const firstRowField = 'firstRow';
