@@ -15,10 +15,14 @@ export async function withOnline(
   enter: (mandate: string) => Promise<Visitor>;
 }> {
   const server = await playRegister(play);
+  // The world's clock stands still, so a wait only moves this one.
+  let waited = 0;
   const onlineRegister = rechercheEntreprises({
     base: server.base,
-    now: () => world.parts.now().getTime(),
-    wait: async () => {},
+    now: () => world.parts.now().getTime() + waited,
+    wait: async (milliseconds) => {
+      waited += milliseconds;
+    },
     fetch: (url, options) => fetch(url, options),
     patience: 2_000,
   });
