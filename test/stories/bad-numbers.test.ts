@@ -149,6 +149,8 @@ const unmarked: readonly RegExp[] = [
   /\/courriel sendDay$/,
   // A blank criterion is refused for its missing measure before its threshold is read. The first three are filled in.
   /\/(eligibilite criterion-([4-9]|1\d)|voies\/\S+ criterion-\d+)-value$/,
+  // So is a goal.
+  /\/objectifs\/nouveau value$/,
 ];
 
 story('every number and date field refuses a text that reads two ways', async (world) => {
