@@ -137,6 +137,12 @@ story('a place’s draft takes files, and the team’s keeps a half-typed compan
   });
   assert.deepEqual(attached.field('reply1').values, ['Export']);
   assert.equal((await visitor.raw(attached.link('pitch.pptx'))).status, 200);
+
+  const outdated = attached.form(attachmentWords.attach);
+  const other = (await visitor.get(attached.path)).form(attachmentWords.attach);
+  await visitor.send(other, { reply1: 'Export au Japon' });
+  await visitor.send(outdated);
+  assert.deepEqual((await visitor.get(attached.path)).field('reply1').values, ['Export au Japon']);
 });
 
 story('the autosaves of a dossier and of an expert leave newer text alone', async (world) => {

@@ -36,7 +36,7 @@ test('a receiver with the reference library gets each event after a kill -9, and
   receiver.answer = () => {};
   await addContact('Ana Fictive');
   await addContact('Bruno Fictif');
-  await until('a first request', () => receiver.requests.length > 0);
+  await until('a first request to each', () => receiver.requests.length > 0 && silent.requests.length > 0);
   await addContact('Chloé Fictive');
   await app.kill9();
   const [interrupted] = receiver.requests.splice(0);
@@ -58,6 +58,7 @@ test('a receiver with the reference library gets each event after a kill -9, and
   );
   assert.equal(new Set([...accepted.values()].map((one) => one.data.id)).size, 3);
   assert.ok(accepted.has(interrupted?.headers['webhook-id']), 'the interrupted one keeps its id');
+  await until('the other endpoint is tried again', () => silent.requests.length > 1);
   assert.equal(
     silent.requests.length,
     2,

@@ -77,8 +77,9 @@ test('whole acts from two programs, each with its own lines, leave books that ve
     const hand = await stage.hand('fund-manager');
     const day = stage.day(30);
     const fields = { act: 'Essai', reasons: 'Essai', condition: 'Essai', eligible: 'yes' };
+    const repayment = { interestRate: '0 %', repaidBy: stage.day(720), repayment: 'Essai' };
     const decide = async (ctx: Ctx, kind: LetterKind, part: readonly Application[]) => {
-      const sent = stage.sent({ ...fields, dueOn: day, finalReportOn: day });
+      const sent = stage.sent({ ...fields, ...repayment, dueOn: day, finalReportOn: day });
       const options = await readDocumentOptions({ db: ctx.db, hand, form: sent.form }, kind);
       assert.ok(options.ok);
       const lines = part.map((application) => ({ application, proposalId: '', cents: 1000n }));
@@ -96,8 +97,8 @@ test('whole acts from two programs, each with its own lines, leave books that ve
       decide(other.ctx, 'award', seen),
     ]);
     const done = results.flat().filter((one) => !one.fault);
-    assert.deepEqual(done.map((one) => one.id).sort(), seen.map((one) => one.id).sort());
     for (const { fault } of results.flat()) if (fault) assert.match(fault.en, /already (awarded|refused)/);
+    assert.deepEqual(done.map((one) => one.id).sort(), seen.map((one) => one.id).sort());
     const awards = await readyTo(ctx, 'award', await fileCrowd(ctx, 10));
     assert.deepEqual(await tally(awards.flatMap((one) => [here.award(one), there.award(one)])), {
       done: 10,

@@ -376,11 +376,8 @@ story('the example’s accelerator shows its startups, and can replace its list'
     startups: 'FEWER_THAN_NAMED',
   });
   const preview = await previewStartups(who, path, 'Lumivane (fictive)\nNeuve');
-  await saveStartups(
-    who,
-    await who.send(preview.form(choiceWords.check), { absent: 'remove', firstRow: 'startup' }),
-    2,
-  );
+  const named = await who.send(preview.form(choiceWords.check), { firstRow: 'data' });
+  await saveStartups(who, await who.send(named.form(choiceWords.check), { absent: 'remove' }), 2);
   assert.deepEqual((await report(who, path, {})).refusals(fundingRefusals), { startups: 'TOTAL_FALLS' });
 
   const twice = await previewStartups(who, path, 'Nom;Entrée\nNeuve;2025-03\nNeuve;2025-09-01');

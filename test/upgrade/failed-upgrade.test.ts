@@ -32,7 +32,7 @@ async function assertWholeOrNothing(source: ConnectionSource): Promise<void> {
     MigrationFailed,
   );
   assert.deepEqual(await applied(), released);
-  assert.deepEqual([await columns(), await lostRows(source, snapshot)], [before, []]);
+  assert.deepEqual([await columns(), await lostRows(source, snapshot, {})], [before, []]);
   await migrate(source, new Date());
   assert.deepEqual(await applied(), files);
 }

@@ -87,11 +87,15 @@ const movedTables: Readonly<Record<string, string>> = {
 };
 
 /** The tables in which a row of the snapshot no longer has the value of each of its columns. */
-export async function lostRows(source: ConnectionSource, snapshot: Snapshot): Promise<string[]> {
+export async function lostRows(
+  source: ConnectionSource,
+  snapshot: Snapshot,
+  moved = movedTables,
+): Promise<string[]> {
   const lost: string[] = [];
   // The journal's head moves with each new entry: `totem verify` checks it.
   for (const table of snapshot.tables.filter((one) => one.name !== 'journal.head')) {
-    const name = movedTables[table.name] ?? table.name;
+    const name = moved[table.name] ?? table.name;
     const now = Map.groupBy(await rowsOf(source, { ...table, name }), (row) => JSON.stringify(row));
     const missing = table.rows.filter((row) => !now.get(JSON.stringify(row))?.pop());
     if (missing.length > 0) lost.push(`${table.name}: ${missing.length} rows, such as ${missing[0]}`);

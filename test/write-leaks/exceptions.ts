@@ -111,6 +111,7 @@ export const conflictTests: Readonly<Record<string, string>> = {
   '/appels/brouillons/:slug': 'src/label/call-editor/call-drafts.story.test.ts',
   '/appels/brouillons/:slug/fichier': 'src/label/call-editor/call-drafts.story.test.ts',
   '/donnees-personnelles/conservation': 'src/people/privacy/retention-conflict.story.test.ts',
+  '/places/:slug/candidature/pieces': 'src/app/drafts.story.test.ts',
   '/territoire/pages-a-completer': 'src/register/completion/completion.story.test.ts',
   '/territoire/perimetre/modifier': 'src/register/settings/perimeter-conflict.story.test.ts',
 };

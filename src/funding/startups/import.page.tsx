@@ -1,10 +1,7 @@
 import { ok } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { found } from '#kit/http/stop.ts';
-import { importRows } from '#kit/imports/cells.ts';
-import { reducedField } from '#kit/imports/guess.ts';
-import type { ImportFile } from '#kit/imports/spec.ts';
-import { headingField, type ImportTarget, noHeader } from '#kit/imports/target.ts';
+import type { ImportTarget } from '#kit/imports/target.ts';
 import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
 import { stepTitles } from '../applications/messages.ts';
 import { findApplication } from '../applications/queries.ts';
@@ -64,28 +61,6 @@ const target: ImportTarget = {
   ],
 };
 
-/** A bare list of names has no heading, and would lose its first startup. */
-function withFirstRow(file: ImportFile): ImportFile {
-  const { columns, headerLine } = file.choices;
-  const name = columns.find((one) => one.field === 'name')?.heading;
-  const cells = columns.map((one) => one.heading);
-  if (
-    !name ||
-    headerLine === noHeader ||
-    cells.some((one) => headingField(target, one) ?? reducedField(target, one))
-  )
-    return file;
-  const options = [
-    { value: 'startup', label: words.isStartup },
-    { value: 'heading', label: words.isHeading },
-  ];
-  if (file.ask({ name: 'firstRow', label: words.firstRow, options }, name) !== 'startup') return file;
-  return {
-    ...file,
-    rows: [...importRows([{ line: headerLine, cells }], target, file.choices), ...file.rows],
-  };
-}
-
 interface Place {
   readonly award: Application;
   readonly listed: readonly NamedStartup[];
@@ -120,7 +95,7 @@ export const startupsImport: UnstoredImportSpec<Place, NamedStartup, never> = {
   owner: (_, { award }) => award.organisationId,
   target: () => target,
   plan: async ({ ctx, today }, { place }, file) =>
-    planStartups(withFirstRow(file), await listedStartups(ctx, place.award.id), today),
+    planStartups(file, await listedStartups(ctx, place.award.id), today),
   write: (context, write, { award }) => importStartups(context, write, award),
   lock: (tx, { award }) => holdEnvelopes(tx, [award.call.envelope.id]),
   apply: async (tx, context, { place }, items) => {

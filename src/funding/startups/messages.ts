@@ -28,9 +28,6 @@ export const startupWords = {
     en: (count: number) => `Save the list of ${counted(count, 'en', 'startup')}`,
   },
   results: { fr: 'Voir ce que sont devenues les start-up', en: 'See how the startups have done' },
-  firstRow: { fr: 'Que contient la première ligne ?', en: 'What is in the first row?' },
-  isStartup: { fr: 'Une start-up', en: 'A startup' },
-  isHeading: { fr: 'Les titres des colonnes', en: 'Column headings' },
   absent: {
     fr: 'Que faire des start-up déjà listées qui ne sont pas dans ce tableau ?',
     en: 'What about the startups already listed that are not in this table?',
