@@ -140,8 +140,10 @@ story('a place’s draft takes files, and the team’s keeps a half-typed compan
 
   const outdated = attached.form(attachmentWords.attach);
   const other = (await visitor.get(attached.path)).form(attachmentWords.attach);
-  await visitor.send(other, { reply1: 'Export au Japon' });
-  await visitor.send(outdated);
+  const file = (name) => ({ 'attachment.2': new File([sampleFiles.pdf], name) });
+  const saved = await visitor.send(other, { reply1: 'Export au Japon', ...file('japon.pdf') });
+  assert.equal(saved.status, 200);
+  await visitor.send(outdated, file('suite.pdf'));
   assert.deepEqual((await visitor.get(attached.path)).field('reply1').values, ['Export au Japon']);
 });
 

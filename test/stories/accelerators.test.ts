@@ -20,7 +20,7 @@ import { startupWords } from '#funding/startups/messages.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { worded } from '#kit/http/objection.ts';
-import { choiceWords } from '#kit/imports/messages.ts';
+import { choiceWords, previewWords } from '#kit/imports/messages.ts';
 import { acceleratorPath } from '#network/awards/published.rules.ts';
 import { acceleratorWords } from '#outreach/accelerators/messages.ts';
 import { outcomeWords } from '#outreach/accelerators/startups.messages.ts';
@@ -377,7 +377,7 @@ story('the example’s accelerator shows its startups, and can replace its list'
   });
   const preview = await previewStartups(who, path, 'Lumivane (fictive)\nNeuve');
   const named = await who.send(preview.form(choiceWords.check), { firstRow: 'data' });
-  await saveStartups(who, await who.send(named.form(choiceWords.check), { absent: 'remove' }), 2);
+  await saveStartups(who, await who.send(named.form(previewWords.update), { absent: 'remove' }), 2);
   assert.deepEqual((await report(who, path, {})).refusals(fundingRefusals), { startups: 'TOTAL_FALLS' });
 
   const twice = await previewStartups(who, path, 'Nom;Entrée\nNeuve;2025-03\nNeuve;2025-09-01');
