@@ -222,6 +222,7 @@ export { standingFinder } from './figures/standings.queries.ts';
 export { territoryWords } from './figures/territory-definitions.rules.ts';
 export { perimeterName } from './figures/territory-totals.rules.ts';
 export { asMinimum, latestTotal, sumSaid, sumShort, sumText, widelyKnown } from './figures/totals.rules.ts';
+export { type Finding, sentenceOf } from './finding-model/finding.rules.ts';
 export { languageOf } from './imports/proposals/summaries.rules.ts';
 export { introductionYear, missionIntroductions } from './introductions/funnel.queries.ts';
 export { type FindMissions, requestPath as introductionRequestPath } from './introductions/rules.ts';

@@ -80,6 +80,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'links',
     'figures',
     'change',
+    'finding-model',
     'matching',
     'duplicates',
     'updates',

@@ -1,0 +1,30 @@
+// The texts and sizes that every page, document and picture of a finding shares.
+import type { Lang } from '#kit/base/i18n.ts';
+import { formatNumber, roundedPercent } from '#kit/base/numbers.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import type { Finding } from './finding.rules.ts';
+
+const dotsMax = 100;
+
+/** Beyond a hundred, a dot stands for a hundredth of the total. At least one is lit, and one is not unless all are. */
+export function dotsOf({ count, total }: { readonly count: number; readonly total: number }): {
+  lit: number;
+  all: number;
+} {
+  if (total <= dotsMax) return { lit: count, all: total };
+  return { lit: roundedPercent(count / total, 0), all: dotsMax };
+}
+
+export function dotsText(dots: { readonly count: number; readonly total: number }, lang: Lang): string {
+  const [count, total] = [formatNumber(dots.count, lang), formatNumber(dots.total, lang)];
+  const text = lang === 'fr' ? `${count} sur ${total}` : `${count} out of ${total}`;
+  if (dots.total <= dotsMax) return text;
+  return lang === 'fr' ? `${text} (un point pour 1\u00a0%)` : `${text} (one dot for 1%)`;
+}
+
+/** Its definition, perimeter, source and date, as one paragraph. */
+export function noteText({ note }: Pick<Finding, 'note'>, lang: Lang): string {
+  const [perimeter, source] = lang === 'fr' ? ['Périmètre\u00a0:', 'Source\u00a0:'] : ['Area:', 'Source:'];
+  const day = formatPartialDate(note.day, lang);
+  return `${note.definition[lang]} ${perimeter} ${note.perimeter[lang]}. ${source} ${note.source[lang]}, ${day}.`;
+}
