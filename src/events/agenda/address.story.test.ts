@@ -62,3 +62,11 @@ onPeople('an event’s English title and text are used wherever it is read in En
   await team.post(`/territoire/evenements/${id}/modifier`, { title: 'Apéro de Noël' });
   assert.partialDeepStrictEqual(await api.done('GET', `/events/${id}`), { ...texts, title: 'Apéro de Noël' });
 });
+
+onPeople('only an event that anybody may attend is marked up for search engines', async (world) => {
+  const api = await apiAs(world, 'territory-lead');
+  for (const membersOnly of [false, true]) {
+    const { id } = await api.done('POST', '/events', { ...event, title: 'Apéro', membersOnly });
+    assert.equal((await world.visitor().get(`/agenda/${id}`)).body.includes('"@type":"Event"'), !membersOnly);
+  }
+});

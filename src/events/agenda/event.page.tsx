@@ -132,9 +132,12 @@ async function eventPage(visit: Visit, thing: Registering): Promise<Response> {
     notice: noticeOf(visit, event),
     body: (
       <div class="columns event-page">
-        <JsonLd
-          data={{ ...eventJsonLd(event, eventUrl(visit, event), site.identity.name), image: image?.url }}
-        />
+        {/* Search engines ask that only events which anybody may attend be marked up. */}
+        {!event.membersOnly && (
+          <JsonLd
+            data={{ ...eventJsonLd(event, eventUrl(visit, event), site.identity.name), image: image?.url }}
+          />
+        )}
         <div class="panel">
           <EventFacts
             visit={visit}

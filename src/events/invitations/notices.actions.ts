@@ -6,7 +6,7 @@ import { addBulkMessages, dropMessages, newLink, storeLinks } from '#people/writ
 import { isOver } from '../core/rules.ts';
 import { calendarAttachment } from '../registrations/calendar.rules.ts';
 import { eventMail, mailedEntries, urlOf } from '../registrations/mail.rules.ts';
-import { calendarSentence } from '../registrations/messages.ts';
+import { calendarCancelSentence, calendarSentence } from '../registrations/messages.ts';
 import type { Locked } from '../registrations/seats.actions.ts';
 import { eventInvitationLinkKind } from './link-kind.rules.ts';
 import { guestLinkSentence, guestMailWords } from './messages.ts';
@@ -26,11 +26,12 @@ async function mailGuests(
   if (guests.length === 0 || site.mail === 'none' || isOver(event, at)) return;
   const invites = kind !== 'cancelled';
   const entries = kind === 'invited' ? null : mailedEntries(locked, event);
+  const aboutFile = invites ? calendarSentence : calendarCancelSentence;
   const notices = guests.map((guest) => {
     const { email, lang, companyId } = guest;
     const link = newLink(eventInvitationLinkKind, at);
     const url = urlOf(locked, `/agenda/invitation/${link.secret}`, lang);
-    const closing = [invites && `${guestLinkSentence[lang]}\n${url}`, entries && calendarSentence[lang]]
+    const closing = [invites && `${guestLinkSentence[lang]}\n${url}`, entries && aboutFile[lang]]
       .filter(Boolean)
       .join('\n\n');
     const message = {

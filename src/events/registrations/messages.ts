@@ -162,6 +162,12 @@ export const calendarSentence = {
   en: 'To update your calendar, open the attached file.',
 } as const;
 
+/** Outlook may keep an entry that a file cancels. */
+export const calendarCancelSentence = {
+  fr: 'Pour mettre votre agenda à jour, ouvrez le fichier joint. Si l’événement y reste, supprimez-le vous-même.',
+  en: 'To update your calendar, open the attached file. If the event is still there, delete it yourself.',
+} as const;
+
 export const ticketSentence = {
   fr: 'Vous y trouverez le QR code à présenter à l’entrée.',
   en: 'It has the QR code to show at the door.',

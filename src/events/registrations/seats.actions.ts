@@ -12,6 +12,7 @@ import { calendarAttachment, ownCalendarEntry } from './calendar.rules.ts';
 import { registrationLinkKind } from './link-kind.rules.ts';
 import { eventMail, mailedEntries, urlOf } from './mail.rules.ts';
 import {
+  calendarCancelSentence,
   calendarSentence,
   linkSentence,
   mailWords,
@@ -98,14 +99,15 @@ export async function tell(
     const sentence = kind === 'eventCancelled' ? viewOnlySentence : linkSentence;
     const lines = [sentence[lang], urlOf(locked, links[index] ?? '', lang)];
     if (hasTicket(event, row)) lines.push(ticketSentence[lang]);
-    lines.push('', calendarSentence[lang]);
+    const entry = ownCalendarEntry(entries[lang], event, row, ctx.now());
+    lines.push('', (entry.status === 'CANCELLED' ? calendarCancelSentence : calendarSentence)[lang]);
     if (locked.newsLink?.email === row.email)
       lines.push('', newsSentence[lang], urlOf(locked, locked.newsLink.path, lang));
     const details = { note, closing: lines.join('\n'), hasSeat: row.state === 'registered' };
     return {
       ...eventMail(locked, { email: row.email ?? '', lang }, mailWords[kind][lang], details),
       about: aboutRegistration(kind, event, row),
-      attachment: calendarAttachment(ownCalendarEntry(entries[lang], event, row, ctx.now())),
+      attachment: calendarAttachment(entry),
       keepsText: true,
       at: ctx.now(),
     };

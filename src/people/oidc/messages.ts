@@ -1,5 +1,6 @@
 export const oidcWords = {
   signIn: { fr: (name: string) => `S’identifier avec ${name}`, en: (name: string) => `Sign in with ${name}` },
+  aboutProConnect: { fr: 'Qu’est-ce que ProConnect ?', en: 'What is ProConnect?' },
   identities: { fr: 'Identités associées', en: 'Linked identities' },
   none: {
     fr: (name: string) =>

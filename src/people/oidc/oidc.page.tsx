@@ -21,7 +21,7 @@ import type { OtherSignIn } from '../sign-in/session.page.tsx';
 import { linkIdentity, signInWithIdentity, unlinkIdentity } from './actions.ts';
 import { type Attempt, checksOf, readAttempt, writeAttempt } from './attempt.rules.ts';
 import { oidcRefusals, oidcWords } from './messages.ts';
-import type { IdentityProvider } from './provider.rules.ts';
+import { type IdentityProvider, proConnectName } from './provider.rules.ts';
 
 export type ProviderScreen = (visit: Visit, provider: IdentityProvider) => Promise<Response>;
 
@@ -38,16 +38,21 @@ const noStore = { 'cache-control': 'no-store' };
 export function oidcSignIn(provider: IdentityProvider | null): OtherSignIn {
   return (visit, goal) =>
     provider && (
-      <p>
+      <p class="row">
         <a
           class="button"
-          data-kind="secondary"
+          data-kind={provider.name === proConnectName ? 'proconnect' : 'secondary'}
           data-turbo="false"
           rel="nofollow"
           href={visit.href(`/connexion/oidc${goal && `?vers=${encodeURIComponent(goal)}`}`)}
         >
           {oidcWords.signIn[visit.lang](provider.name)}
         </a>
+        {provider.name === proConnectName && (
+          <a href="https://www.proconnect.gouv.fr/" rel="external">
+            {oidcWords.aboutProConnect[visit.lang]}
+          </a>
+        )}
       </p>
     );
 }

@@ -1,6 +1,8 @@
 import type { Result } from '#kit/base/result.ts';
 import { isLoopbackUrl } from '../core/demo.rules.ts';
 
+export const proConnectName = 'ProConnect';
+
 export interface OidcSettings {
   readonly issuer: string;
   readonly clientId: string;
@@ -61,6 +63,6 @@ export function readOidcSettings(
   if (!safe || !clientId || !clientSecret) return null;
   const { hostname } = new URL(issuer);
   const proConnect = /[.-](agent|pro)connect(\.rie)?(\.gouv)?\.fr$/.test(hostname);
-  const name = env['OIDC_NAME']?.trim() || (proConnect ? 'ProConnect' : hostname);
+  const name = env['OIDC_NAME']?.trim() || (proConnect ? proConnectName : hostname);
   return { issuer, clientId, clientSecret, name, acr: env['OIDC_ACR']?.match(/[^\s,]+/g) ?? [], emailLinks };
 }

@@ -235,6 +235,7 @@ onPeople(
     assert.deepEqual(await run('2027-01-01', { units, accepts: nafRev2Codes }), [58, 60]);
     (await lead.get(findingsInInbox)).shows(
       searchWords.incomplete,
+      failureWords.CHANGING_CODES,
       filled(missingWords.kept, 60),
       findingWords.missing,
       filled(nafWords.unanswered, '71.12Y'),

@@ -21,6 +21,7 @@ import { type DiscoverySettings, readInterest, readProposals } from './queries.t
 import type { Interest } from './records.rules.ts';
 import {
   type Batch,
+  doubtAbout,
   fetchBatch,
   type Progress,
   retryDelay,
@@ -157,7 +158,7 @@ async function storeBatch(
 ): Promise<number> {
   await holdValues(tx);
   const { rows } = await sql`update register.discovery_step set lease = null, failures = 0,
-      progress = ${isLast ? null : JSON.stringify(progress)}::jsonb, failure = ${isLast && progress.isCapped ? 'CAPPED' : null},
+      progress = ${isLast ? null : JSON.stringify(progress)}::jsonb, failure = ${isLast ? doubtAbout(progress) : null},
       next_at = ${later(ctx, isLast ? runEveryMs : 0)}, finished_at = coalesce(${isLast ? ctx.now() : null}::timestamptz, finished_at)
     where lease = ${lease} returning 1`.execute(tx);
   // The team saved the settings meanwhile, or another process took over.

@@ -252,6 +252,10 @@ export const failureWords = {
     en: 'The service rejected the request or sent an unreadable reply.',
   },
   checkCodes: { fr: 'Vérifiez les codes NAF ajoutés.', en: 'Check the NAF codes that you added.' },
+  CHANGING_CODES: {
+    fr: 'Aucune entreprise n’a été trouvée, mais le service est peut-être en train de passer à la NAF 2025. Totem cherchera de nouveau dans une semaine.',
+    en: 'No company was found, but the service may be changing its codes to NAF 2025. Totem will search again in a week.',
+  },
   CAPPED: {
     fr: 'Le service ne donne que les 10 000 premiers résultats. Affinez vos critères.',
     en: 'The service gives only the first 10,000 results. Narrow the criteria.',

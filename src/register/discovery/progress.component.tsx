@@ -18,7 +18,7 @@ function statusOf(
   const w = inLang(searchWords, lang);
   const failures = inLang(failureWords, lang);
   const counted = progress ? w.progress(progress.done, progress.total) : '';
-  if (failure === 'CAPPED') return failures.CAPPED;
+  if (failure === 'CAPPED' || failure === 'CHANGING_CODES') return failures[failure];
   if (failure === null)
     return finishedAt && !isRunning
       ? w.finished(formatDay(finishedAt, lang), formatDay(nextAt, lang))

@@ -27,7 +27,7 @@ export interface StepState {
   readonly step: Step;
   readonly progress: Progress | null;
   readonly nextAt: Date;
-  readonly failure: RecordRefusal | 'CAPPED' | null;
+  readonly failure: RecordRefusal | 'CAPPED' | 'CHANGING_CODES' | null;
   readonly finishedAt: Date | null;
 }
 

@@ -26,6 +26,7 @@ export interface Progress {
   readonly page: number;
   /** Those of the searches, done or not, that the service has not rejected. */
   readonly nomenclatures: readonly Nomenclature[];
+  readonly hasRejectedCodes?: true;
   /** A search had more results than the service gives. */
   readonly isCapped: boolean;
   /** The last SIREN asked about. */
@@ -81,9 +82,23 @@ function withoutNomenclature(rejected: Nomenclature, progress: Progress): Result
   const searches = progress.searches.filter((one) => nomenclatureOfSearch(one) !== rejected);
   return ok({
     findings: [],
-    progress: { ...progress, searches, nomenclatures, page: 1, total: progress.done },
+    progress: { ...progress, searches, nomenclatures, hasRejectedCodes: true, page: 1, total: progress.done },
     isLast: searches.length === 0,
   });
+}
+
+/**
+ * Why a finished search may be incomplete. In the year of the change of NAF, the service may accept the codes of one nomenclature
+ * while its data has those of the other.
+ */
+export function doubtAbout({
+  isCapped,
+  hasRejectedCodes,
+  done,
+  startedAt,
+}: Progress): 'CAPPED' | 'CHANGING_CODES' | null {
+  if (isCapped) return 'CAPPED';
+  return hasRejectedCodes && done === 0 && startedAt.startsWith('2027') ? 'CHANGING_CODES' : null;
 }
 
 async function searchPage(client: RecordService, progress: Progress, interest: Interest): Fetched<Batch> {

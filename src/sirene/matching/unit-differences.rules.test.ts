@@ -56,6 +56,8 @@ test('codes of activity are compared within one nomenclature; the switch to NAF 
   assert.deepEqual(codesOf({}, { naf: { code: '70.22Z', nomenclature: 'NAFRev2' } }), ['ACTIVITY']);
   const switched = { naf: { code: '62.10Y', nomenclature: 'NAF2025' }, naf2025: null } as const;
   assert.deepEqual(codesOf({}, switched), ['RECODED']);
+  for (const code of ['56.11G', '68.20G', '70.10Y'])
+    assert.deepEqual(codesOf({}, { ...switched, naf: { ...switched.naf, code } }), ['ACTIVITY'], code);
   assert.deepEqual(codesOf({ naf: switched.naf }, {}), [], 'the second code is the one to compare with');
   assert.deepEqual(codesOf({ naf: { code: '45.2R', nomenclature: null } }, {}), []);
 });

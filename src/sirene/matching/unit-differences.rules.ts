@@ -1,5 +1,6 @@
 import { foldDistrict } from '../core/districts.rules.ts';
 import type { NafCode } from '../core/naf.rules.ts';
+import { nafCounterparts } from '../core/naf-correspondence.rules.ts';
 import { masked, type Unit } from '../units/unit.rules.ts';
 import { nameForm } from './name-form.rules.ts';
 
@@ -19,7 +20,7 @@ export type UnitDifference =
   | { readonly code: 'RENAMED'; readonly from: string; readonly to: string }
   | { readonly code: 'MOVED'; readonly from: string; readonly to: string; readonly commune: string | null }
   | { readonly code: 'ACTIVITY'; readonly from: NafCode; readonly to: NafCode }
-  /** The same activity, named in another nomenclature: no news of the unit. */
+  /** The same activity in another nomenclature, according to INSEE's correspondence. */
   | { readonly code: 'RECODED'; readonly from: NafCode; readonly to: NafCode };
 
 /**
@@ -64,5 +65,6 @@ function activityDifference({ naf: from }: KnownUnit, { naf, naf2025 }: Unit): U
   const same = codes.find((one) => one.nomenclature === from.nomenclature);
   if (same) return same.code === from.code ? [] : [{ code: 'ACTIVITY', from, to: same }];
   const [to] = codes.filter((one) => one.nomenclature !== null);
-  return to === undefined ? [] : [{ code: 'RECODED', from, to }];
+  if (to === undefined) return [];
+  return [{ code: nafCounterparts(from.code)?.includes(to.code) ? 'RECODED' : 'ACTIVITY', from, to }];
 }

@@ -17,3 +17,11 @@ test('a campaign’s tags neither bar a public page to robots nor open a barred 
   for (const path of [`/journal?${tags}`, `/lettres/x?${tags}`, '/acteurs?a=1&b=2'])
     assert.ok(!isAllowed(path), path);
 });
+
+test('a territory’s search is barred, and not its pages whose title begins with « Recherche »', () => {
+  for (const site of ['/territoires/armor', '/en/territoires/armor']) {
+    for (const section of ['agenda', 'actualites', 'pages'])
+      assert.ok(isAllowed(`${site}/${section}/recherche-et-innovation`), section);
+    for (const path of ['/recherche', '/recherche?q=a']) assert.ok(!isAllowed(site + path), path);
+  }
+});

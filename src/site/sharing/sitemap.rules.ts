@@ -45,7 +45,9 @@ const notCrawled = [
   '/lectures/',
   '/lettres/',
   '/recherche',
-  '/territoires/*/recherche',
+  // `*` spans slashes, so a rule must end where the search page's path does.
+  '/territoires/*/recherche$',
+  '/territoires/*/recherche?',
   '/en-direct',
   '/journal',
   '/financements/verification',
