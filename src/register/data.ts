@@ -9,6 +9,7 @@ import { duplicatesData } from './duplicates/data.ts';
 import { fieldsData } from './fields/data.ts';
 import { figureData } from './figure-data/data.ts';
 import { figuresData } from './figures/data.ts';
+import { findingsData } from './findings/data.ts';
 import { followUpsData } from './follow-ups/data.ts';
 import { followingData } from './following/data.ts';
 import { inboxData } from './inbox/data.ts';
@@ -44,6 +45,7 @@ export const registerData: readonly DataDeclaration[] = [
   needData,
   linksData,
   figuresData,
+  findingsData,
   matchingData,
   duplicatesData,
   updatesData,

@@ -125,6 +125,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'panel',
     'persons',
     'profile',
+    'findings',
     'data-blocks',
     'download',
     'api',

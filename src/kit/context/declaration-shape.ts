@@ -250,6 +250,8 @@ export interface Declaration<Ctx> {
   readonly mail?: readonly MailTopic[];
   /** Reads the mission that a lower module's row names by its slug. */
   readonly findTradeShow?: (ctx: Ctx, slug: string) => Promise<TradeShow | null>;
+  /** Reads the public members of the territory's latest published selection. */
+  readonly findChampions?: (ctx: Ctx) => Promise<{ title: Said; slugs: readonly string[] } | null>;
   /** Reads the missions that an award funds. */
   readonly findFundedMissions?: (ctx: Ctx, awardId: string) => Promise<FundedMission[]>;
   /** Mails those who asked for a meeting at a mission, in the transaction that changes it. */

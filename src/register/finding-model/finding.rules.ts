@@ -12,6 +12,8 @@ export interface PictureItem {
   /** A few words under a step. */
   readonly note?: Said;
   readonly isHighlighted?: boolean;
+  /** The page of the territory's site that lists what it counts. */
+  readonly path?: string;
 }
 
 /** Items are drawn in their order: `columns` go from the earliest date to the latest. `dots` shows "16 of 67". */

@@ -83,6 +83,8 @@ export interface Observatory extends Pick<ObservatoryData, 'perimeter' | 'day' |
   /** For each company's id, those of the organisations that it is linked to. */
   readonly origins: Readonly<Record<OriginKey, ReadonlyMap<string, ReadonlySet<string>>>>;
   readonly withOrigin: number;
+  /** The active companies, large ones apart, that are partners of a large one today. */
+  readonly withLargePartner: number;
   /** The ids of the companies founded in or after `since`. */
   readonly outcomes: Readonly<Record<OutcomeKey, readonly string[]>>;
   /** Active or not, and whenever they were founded. */
@@ -117,7 +119,9 @@ function isActiveCompany(one: MeasuredActor, { perimeter, day }: ObservatoryData
   return countsAsCompany(standingOf(one, perimeter)) && isActiveOn(one, day);
 }
 
-function readLinks(data: ObservatoryData): { origins: Observatory['origins']; subsidiaries: Set<string> } {
+function readLinks(
+  data: ObservatoryData,
+): Pick<Observatory, 'origins' | 'withLargePartner'> & { subsidiaries: Set<string> } {
   const { links, day, directory, organisations } = data;
   const ends = new Set(links.flatMap(({ fromId, toId }) => [fromId, toId]));
   const linked = (all: readonly MeasuredActor[]): MeasuredActor[] =>
@@ -134,14 +138,17 @@ function readLinks(data: ObservatoryData): { origins: Observatory['origins']; su
     const key = originOf(type, kinds.get(otherId) ?? '');
     if (key && active.has(id)) origins[key].set(id, (origins[key].get(id) ?? new Set<string>()).add(otherId));
   };
-  const subsidiaries = new Set<string>();
+  const [subsidiaries, partners] = [new Set<string>(), new Set<string>()];
+  const isLarge = (id: string): boolean => kinds.get(id) === 'large_company';
   for (const { fromId, toId, type, fromDate, untilDate } of links) {
     if (!kinds.has(fromId) || !kinds.has(toId) || (fromDate ?? '') > day) continue;
     add(fromId, type, toId);
     if (type === 'partner_of') add(toId, type, fromId);
     if (type === 'subsidiary_of' && !isClosedOn(untilDate, day)) subsidiaries.add(fromId);
+    if (type === 'partner_of' && !isClosedOn(untilDate, day) && isLarge(fromId) !== isLarge(toId))
+      partners.add(isLarge(fromId) ? toId : fromId);
   }
-  return { origins, subsidiaries };
+  return { origins, subsidiaries, withLargePartner: [...partners].filter((id) => active.has(id)).length };
 }
 
 function fundedCompany(
@@ -216,7 +223,7 @@ function lacksOutcomes({ unrecorded, since }: ObservatoryData, outcomes: Observa
 
 export function observe(data: ObservatoryData): Observatory {
   const { perimeter, day, since, facts, onceHere } = data;
-  const { origins, subsidiaries } = readLinks(data);
+  const { origins, subsidiaries, withLargePartner } = readLinks(data);
   const outcomes: Record<OutcomeKey, string[]> = { actives: [], rachetees: [], fermees: [], parties: [] };
   const counts = { active: 0, basedHere: 0, followed: 0, dated: 0, recordsClosures: false };
   const funded: FundedCompany[] = [];
@@ -245,6 +252,7 @@ export function observe(data: ObservatoryData): Observatory {
     ...counts,
     origins,
     withOrigin,
+    withLargePartner,
     outcomes,
     lacksOutcomes: lacksOutcomes(data, outcomes),
     funding: fundingOf(funded),
