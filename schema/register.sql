@@ -1187,6 +1187,18 @@ CREATE TABLE register.introduction_refusal (
   FOREIGN KEY (actor_id) REFERENCES register.actor(id)
 );
 
+CREATE TABLE register.kept_finding (
+  id uuid NOT NULL,
+  territory_id uuid NOT NULL,
+  key text NOT NULL,
+  "position" integer NOT NULL,
+  last_read jsonb NOT NULL,
+  rewording jsonb,
+  PRIMARY KEY (id),
+  CONSTRAINT kept_finding_once UNIQUE (territory_id, key),
+  FOREIGN KEY (territory_id) REFERENCES people.organisation(id)
+);
+
 CREATE TABLE register.layer_tag (
   id uuid NOT NULL,
   territory_id uuid NOT NULL,
