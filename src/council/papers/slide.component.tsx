@@ -63,6 +63,15 @@ function Profiles({ slide: { items }, pictures }: Props<'profiles'>): VNode {
 
 function Bars({ slide: { bars, map } }: Pick<Props<'bars'>, 'slide'>): VNode {
   const lengths = barLengths(bars);
+  if (map && bars.length === 0)
+    return (
+      <img
+        class="slide-map"
+        style="inline-size:100%"
+        src={dataUrl('svg+xml', Buffer.from(map.svg))}
+        alt={map.alt}
+      />
+    );
   return (
     <div class="slide-columns">
       {map && <img class="slide-map" src={dataUrl('svg+xml', Buffer.from(map.svg))} alt={map.alt} />}

@@ -2,7 +2,11 @@ import { readFileSync } from 'node:fs';
 import { cloneElement, type VNode } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import type { Lang } from '../base/i18n.ts';
+import { QueueFull } from '../base/visitor-work.ts';
+import { resizeImage } from '../files/images.ts';
 import { htmlEscapedToXml } from '../formats/xml.ts';
+import { handoutText } from '../pdf/handout-text.ts';
+import { press } from '../pdf/pdf-press.ts';
 import { download } from './answers.ts';
 import { frenchSpaces } from './typography.ts';
 
@@ -26,8 +30,53 @@ export function renderSvg(svg: VNode): string {
   return htmlEscapedToXml(renderToString(svg));
 }
 
-/** A picture as a file that stands alone: its title, its styles and what must be said with it are inside. */
+/** A picture with its styles and nothing else, for a document. */
+export function bareSvg({ lang, title, width, height, picture }: Omit<SvgFile, 'lines'>): string {
+  return renderSvg(
+    <svg
+      xmlns="http://www.w3.org/2000/svg"
+      class="picture"
+      viewBox={`0 0 ${width} ${height}`}
+      {...{ width, height, lang }}
+    >
+      <title>{title}</title>
+      <style dangerouslySetInnerHTML={{ __html: standaloneStyle() }} />
+      <rect class="p-paper" width={width} height={height} />
+      {cloneElement(picture, { width, height })}
+    </svg>,
+  );
+}
+
+/** The picture as an SVG, or as a poster if `format` is `pdf` or `png`. `name` has no extension. */
+export async function pictureFile(file: SvgFile, name: string, format: string | null): Promise<Response> {
+  if (format !== 'pdf' && format !== 'png') return svgFile(file, `${name}.svg`);
+  const svg = standaloneSvg(file)
+    .replace(/ href="(?!data:)[^"]*"/g, '')
+    .replace(/(?<=>)[^<]*[^\0-\u024f][^<]*/gu, (text) => handoutText(text));
+  if (format === 'png') {
+    const png = await resizeImage(Buffer.from(svg), { width: 3200, height: 4500, format, hasSiteFont: true });
+    if (!png.ok)
+      throw png.refusals.includes('IMAGE_BUSY')
+        ? new QueueFull()
+        : new Error(`the poster was not made: ${png.refusals}`);
+    return download(png.value.bytes, `${name}.png`, 'image/png');
+  }
+  const data = JSON.stringify({ svg, title: handoutText(file.title), lang: file.lang });
+  const pdf = await press({ layout: 'poster', data, standard: 'ua-1', at: 0 });
+  if (!pdf.ok) throw new Error(`the poster was not made: ${pdf.message}`);
+  return download(pdf.bytes, `${name}.pdf`, 'application/pdf');
+}
+
 export function svgFile(file: SvgFile, name: string): Response {
+  return download(
+    `<?xml version="1.0" encoding="UTF-8"?>\n${standaloneSvg(file)}\n`,
+    name,
+    'image/svg+xml; charset=utf-8',
+  );
+}
+
+/** A picture that stands alone: its title, its styles and what must be said with it are inside. */
+function standaloneSvg(file: SvgFile): string {
   const width = file.width + 2 * margin;
   const lines = file.lines.flatMap((line) => folded(line, Math.floor(file.width / 6.2)));
   const top = headHeight + margin;
@@ -60,8 +109,7 @@ export function svgFile(file: SvgFile, name: string): Response {
       ))}
     </svg>,
   );
-  const text = file.lang === 'fr' ? frenchSpaces(markup) : markup;
-  return download(`<?xml version="1.0" encoding="UTF-8"?>\n${text}\n`, name, 'image/svg+xml; charset=utf-8');
+  return file.lang === 'fr' ? frenchSpaces(markup) : markup;
 }
 
 /** Drawing programs do not fold text: long sentences are cut between words. */

@@ -224,7 +224,7 @@
   grid(columns: if items.len() > 3 { (1fr, 1fr) } else { (1fr,) }, column-gutter: 0.7cm, ..items.map(row))
 }
 
-#let map(it) = block(breakable: false, grid(
+#let map-with-places(it) = block(breakable: false, grid(
   columns: (if is-short { 8.5cm } else { 11cm }, 1fr), column-gutter: 0.7cm,
   {
     block(radius: 6pt, clip: true, image(bytes(it.svg), format: "svg", width: 100%, alt: it.alt))
@@ -232,6 +232,9 @@
   },
   bars(it.places),
 ))
+
+// Without places, the picture takes the whole width.
+#let map(it) = if it.places.len() == 0 { image(bytes(it.svg), format: "svg", width: 100%, alt: it.alt) } else { map-with-places(it) }
 
 // The standard refuses an image without a description.
 #let photo(it, ..size) = if it.alt == "" { pdf.artifact(image(bytes(it.svg), format: "svg", ..size)) } else {

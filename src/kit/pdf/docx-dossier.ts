@@ -114,6 +114,8 @@ function textBlock(node: MarkdownNode): DocxBlock {
 
 function contentBlocks(content: DataContent): DocxBlock[] {
   if (content.kind !== 'map') return [content];
+  if (content.picture && content.places.length === 0)
+    return [pictureBlock(content.picture, content.credit, 800)];
   return [
     ...(content.picture ? [pictureBlock(content.picture, content.credit)] : []),
     { kind: 'chart', caption: '', bars: content.places },
@@ -121,8 +123,12 @@ function contentBlocks(content: DataContent): DocxBlock[] {
 }
 
 /** Sizes are in pixels, and are those of `dossier.typ`. */
-function pictureBlock({ jpeg, width, height, alt }: Picture, caption: string): DocxBlock {
-  const scale = Math.min(1, textWidth / 15 / width, (width < height ? 490 : 360) / height);
+function pictureBlock(
+  { jpeg, width, height, alt }: Picture,
+  caption: string,
+  heightMax = width < height ? 490 : 360,
+): DocxBlock {
+  const scale = Math.min(1, textWidth / 15 / width, heightMax / height);
   const image = new ImageRun({
     type: 'jpg',
     data: jpeg,

@@ -10,7 +10,7 @@ import { titleShown } from './pdf-title-shown.ts';
 
 /** `data` is what the layout reads, as JSON; `at` is in seconds since 1970. */
 export interface PrintJob {
-  readonly layout: 'document' | 'brochure' | 'dossier' | 'photos' | 'slides';
+  readonly layout: 'document' | 'brochure' | 'dossier' | 'photos' | 'slides' | 'poster';
   readonly data: string;
   /** By name, the pictures that `data` refers to. */
   readonly files?: ReadonlyMap<string, Buffer>;
@@ -36,6 +36,7 @@ export type Printed =
 const brochureParts = readFileSync(new URL('./brochure-parts.typ', import.meta.url), 'utf8');
 const layouts = {
   photos: readFileSync(new URL('./photo-pages.typ', import.meta.url), 'utf8'),
+  poster: readFileSync(new URL('./poster.typ', import.meta.url), 'utf8'),
   document: readFileSync(new URL('./pdf-document.typ', import.meta.url), 'utf8'),
   brochure: brochureParts + readFileSync(new URL('./brochure.typ', import.meta.url), 'utf8'),
   dossier:
@@ -103,7 +104,9 @@ function mapFolder(compiler: NodeCompiler, folder: string): void {
 }
 
 function print(job: PrintJob): Printed {
-  const compiler = compilerFor(job.layout === 'dossier' || job.layout === 'slides' ? 'brochure' : job.layout);
+  const compiler = compilerFor(
+    ['dossier', 'slides', 'poster'].includes(job.layout) ? 'brochure' : job.layout,
+  );
   try {
     for (const [name, bytes] of job.files ?? []) compiler.mapShadow(join(import.meta.dirname, name), bytes);
     if (job.onDisk) mapFolder(compiler, job.onDisk.folder);

@@ -98,7 +98,8 @@
   if it.kind == "profiles" { fitted(cards(it.items, profile-card)) }
   if it.kind == "names" { fitted(names(it)) }
   if it.kind == "bars" and it.map == none { fitted(large-bars(it.bars)) }
-  if it.kind == "bars" and it.map != none {
+  if it.kind == "bars" and it.map != none and it.bars.len() == 0 { photo(it.map, width: 100%, height: 100%, fit: "contain") }
+  if it.kind == "bars" and it.map != none and it.bars.len() > 0 {
     grid(columns: (3fr, 2fr), rows: 100%, column-gutter: 1cm, photo(it.map, width: 100%, height: 100%, fit: "contain"), fitted(large-bars(it.bars)))
   }
 }

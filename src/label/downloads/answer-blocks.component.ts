@@ -7,7 +7,7 @@ import type { BlockKeys, DataContent, DossierBlock } from '#kit/pdf/dossier.ts';
 import { richTextBlocks } from '#kit/pdf/rich-text-blocks.ts';
 import { monogramOf } from '#register/public.ts';
 import { missingText } from '../dossier/answers/text.component.tsx';
-import { colouredMap } from '../dossier/embeds/map.rules.ts';
+import { colouredMap, svgIn } from '../dossier/embeds/map.rules.ts';
 import { embedWords } from '../dossier/embeds/messages.ts';
 import { keyOfEmbed } from '../dossier/word/keys.rules.ts';
 import type { AnswerBlock, Look, RichAnswer } from '../model/rich-answer.rules.ts';
@@ -26,8 +26,9 @@ export function pictureOf(image: ImageFile | undefined, alt: string, { files }: 
 }
 
 /** A map as a JPEG. */
-export function mapImage({ picture, svg }: AnswerBlock, { maps }: Look): ImageFile | undefined {
-  return svg ? maps.find(({ id }) => id === sha256(svg)) : picture;
+export function mapImage(block: AnswerBlock, { maps }: Look, lang: Lang = 'fr'): ImageFile | undefined {
+  const svg = svgIn(block, lang);
+  return svg ? maps.find(({ id }) => id === sha256(svg)) : block.picture;
 }
 
 export function writtenBlocks(
@@ -68,14 +69,15 @@ function contentOf(block: AnswerBlock, printing: Printing): DataContent {
     case 'chart':
       return { kind: 'chart', caption: '', bars: items };
     case 'map': {
-      const alt = embedWords.mapAlt[lang];
+      const alt = block.isWide ? block[lang].title : embedWords.mapAlt[lang];
+      const [svg, picture] = [svgIn(block, lang), pictureOf(mapImage(block, look, lang), alt, printing)];
       return {
         kind: 'map',
-        svg: block.svg ? colouredMap(block.svg, look.colour) : null,
-        picture: pictureOf(mapImage(block, look), alt, printing),
+        svg: svg ? colouredMap(svg, look.colour) : null,
+        picture,
         alt,
         credit: block.credit ?? '',
-        places: items,
+        places: block.isWide && (svg || picture) ? [] : items,
       };
     }
     case 'champions': {

@@ -43,6 +43,7 @@ export function illustrationsOf(
       fr: { ...block.fr, items: [...block.fr.items] },
       en: { ...block.en, items: [...block.en.items] },
       credit: block.credit ?? '',
+      ...(block.isWide && { isWide: true }),
       picture: named(mapImage(block, look), 'jpeg'),
       logos: (block.logos ?? []).map((logo) => named(logo, 'png')),
     })),

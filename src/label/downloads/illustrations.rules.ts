@@ -28,6 +28,7 @@ const block = z.object({
   fr: texts,
   en: texts,
   credit: line,
+  isWide: z.boolean().optional(),
   picture: picture.nullable(),
   logos: z.array(picture.nullable()).max(200),
 });

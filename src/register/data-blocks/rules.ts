@@ -30,5 +30,9 @@ export interface DirectoryBlock {
   readonly en: BlockTexts;
   /** Of a map. Its discs are in `currentColor`. */
   readonly svg?: string;
+  /** Of a map whose words differ in English. */
+  readonly svgEn?: string;
+  /** Of the landscape and the links, which are drawn as maps are: the picture takes the whole width, and says what the items say. */
+  readonly isWide?: boolean | undefined;
   readonly credit?: string;
 }

@@ -70,9 +70,12 @@ export function barSlides(block: AnswerBlock | null, colour: string | null): Sli
     {
       kind: 'bars',
       title,
-      bars: items.map(({ label, value, text }) => ({ label, value, text })),
+      bars: block.isWide ? [] : items.map(({ label, value, text }) => ({ label, value, text })),
       map: block.svg
-        ? { svg: colouredMap(block.svg, colour), alt: 'Carte des entreprises par commune' }
+        ? {
+            svg: colouredMap(block.svg, colour),
+            alt: block.isWide ? title : 'Carte des entreprises par commune',
+          }
         : null,
       source: [sourceLine(block, 'fr'), block.credit].filter(Boolean).join(' '),
     },

@@ -5,7 +5,7 @@ import { barLengths } from '#kit/pdf/pdf-document.ts';
 import { Logo } from '#register/parts.tsx';
 import { type AnswerBlock, fileId } from '../../model/rich-answer.rules.ts';
 import { sourceLine } from '../../model/rich-answer-text.rules.ts';
-import { colouredMap } from './map.rules.ts';
+import { colouredMap, svgIn } from './map.rules.ts';
 import { embedWords } from './messages.ts';
 
 interface Props {
@@ -72,10 +72,23 @@ function Bars({ visit, block }: Props): VNode {
 
 function TownMap(props: Props): VNode {
   const { visit, block, images } = props;
-  const svg = block.svg && Buffer.from(colouredMap(block.svg, visit.site.identity.colour)).toString('base64');
+  const drawn = svgIn(block, visit.lang);
+  const svg = drawn && Buffer.from(colouredMap(drawn, visit.site.identity.colour)).toString('base64');
   const src = block.picture
     ? visit.href(`${images}/${fileId(block.picture)}`)
     : svg && `data:image/svg+xml;base64,${svg}`;
+  if (src && block.isWide)
+    return (
+      <>
+        <div class="answer-map">
+          <img src={src} alt={block[visit.lang].title} />
+        </div>
+        <details class="answer-note">
+          <summary>{embedWords.values[visit.lang]}</summary>
+          <Bars {...props} />
+        </details>
+      </>
+    );
   return (
     <div class="answer-map">
       {src && (

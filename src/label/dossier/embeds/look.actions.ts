@@ -46,7 +46,7 @@ export async function drawLook(
     logo: logo ? await make(await logoBytes(ctx, logo), { ...logoSize, trim: true }) : null,
   };
   const maps: AnswerImage[] = [];
-  for (const svg of blocks.flatMap((one) => one.svg ?? [])) {
+  for (const svg of blocks.flatMap((one) => [one.svg ?? [], one.svgEn ?? []].flat())) {
     const map = await make(Buffer.from(colouredMap(svg, branding.colour)), {
       ...pictureSize,
       hasSiteFont: true,

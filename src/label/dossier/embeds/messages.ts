@@ -18,6 +18,7 @@ export const embedWords = {
   },
   definition: { fr: 'Définition', en: 'Definition' },
   notDrawn: { fr: (row: string) => `${row}, hors graphique :`, en: (row: string) => `${row}, not drawn:` },
+  values: { fr: 'Les nombres et les premiers noms', en: 'The counts and the first names' },
   mapAlt: {
     fr: 'Carte du nombre d’entreprises par commune. La liste qui suit donne les principales.',
     en: 'Map of the number of companies in each town. The list that follows gives the main ones.',
