@@ -20,7 +20,7 @@ export interface Protection {
   /** For a route with several forms: the name of this one, if it is not `action`. */
   readonly actionOf?: (form: Form) => keyof typeof protectedActions | null;
   /** For a route that does several things: whether this form needs a passkey. */
-  readonly when?: (form: Form, params: Visit['params']) => boolean;
+  readonly when?: (form: Form, params: Visit['params'], visit: Visit) => boolean | Promise<boolean>;
   /** Even from a sender who has none, where the instance requires none. */
   readonly always?: boolean;
 }
@@ -30,6 +30,12 @@ const confirmed = new WeakSet<Request>();
 
 async function needsPasskey({ ctx, viewer }: Visit): Promise<boolean> {
   return (await isPasskeyRequired(ctx)) || (await approvedPasskeys(ctx, found(viewer.personId))).length > 0;
+}
+
+/** Whether the sender would need no passkey any more once this one is removed. */
+export async function isLastProtection({ ctx, viewer }: Visit, id: string | undefined): Promise<boolean> {
+  const approved = await approvedPasskeys(ctx, found(viewer.personId));
+  return approved.every((one) => one.id === id?.toLowerCase()) && !(await isPasskeyRequired(ctx));
 }
 
 /**
@@ -42,7 +48,7 @@ export function requirePasskey(route: Route, { action, actionOf, when, always }:
   const screen: Screen = async (visit) => {
     if (!always && !(await needsPasskey(visit))) return route.screen(visit);
     const form = await visit.form();
-    if (when && !when(form, visit.params)) return route.screen(visit);
+    if (when && !(await when(form, visit.params, visit))) return route.screen(visit);
     const fields = fieldsOf(form);
     const address = visit.url.pathname + visit.url.search;
     const request: Pending = {

@@ -11,13 +11,13 @@ export const passkeyWords = {
     en: 'This site requires an approved passkey to approve a payment or sign a decision.',
   },
   approvalOptional: {
-    fr: 'Vous pouvez vous connecter avec n’importe laquelle de vos clés. Faire valider une clé n’est utile que si ce site en exige une, plus tard, pour les paiements et les décisions.',
-    en: 'You can sign in with any passkey. It only needs approval if this site later requires passkeys for payments and decisions.',
+    fr: 'Vous pouvez vous connecter avec n’importe laquelle de vos clés. Dès que l’une d’elles est validée, vous confirmez avec elle vos paiements et vos décisions.',
+    en: 'You can sign in with any passkey. Once one of them is approved, you confirm your payments and decisions with it.',
   },
   unnamed: { fr: 'Clé d’accès', en: 'Passkey' },
   approvalHint: {
-    fr: 'Pour faire valider une clé, donnez son code de vive voix à un administrateur. Ne le faites que pour une clé que vous avez ajoutée vous-même. Si vous perdez une clé, retirez-la, ajoutez-en une autre et faites-la valider.',
-    en: 'To get a passkey approved, read its code aloud to an administrator. Only do this for a passkey you added yourself. If you lose a passkey, remove it, then add another and get it approved.',
+    fr: 'Pour faire valider une clé, donnez son code de vive voix à un administrateur. Ne le faites que pour une clé que vous avez ajoutée vous-même. Si vous perdez une clé, faites-la retirer par un administrateur, ajoutez-en une autre et faites-la valider.',
+    en: 'To get a passkey approved, read its code aloud to an administrator. Only do this for a passkey you added yourself. If you lose a passkey, ask an administrator to remove it, then add another and get it approved.',
   },
   caption: { fr: 'Clés enregistrées', en: 'Registered passkeys' },
   none: { fr: 'Aucune clé d’accès n’est enregistrée.', en: 'No passkeys are registered.' },

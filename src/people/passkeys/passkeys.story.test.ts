@@ -171,6 +171,17 @@ onPeople('the mailbox alone neither approves a key nor lifts the requirement', a
   assert.deepEqual(await eventsLike(world, 'passkey_requirement.%'), ['passkey_requirement.enabled']);
 });
 
+onPeople('where none is required, the mailbox alone does not remove the last approved key', async (world) => {
+  const administrator = await world.enter('mandate/administrator');
+  const holder = await addKey(await world.enter('mandate/operator'), 'Téléphone');
+  await administrator.post(`${allKeys}/${holder.id}/validation`, { code: holder.code });
+  const asked = await holder.who.post(`${ownKeys}/${holder.id}/retrait`, {});
+  assert.equal(asked.status, 428);
+  assert.equal((await sqlOn(world, 'select from people.passkey')).length, 1);
+  await holder.key.submit(holder.who, asked);
+  assert.deepEqual(await sqlOn(world, 'select from people.passkey'), []);
+});
+
 onPeople(
   'a lost key is replaced through an administrator, and a spare is approved by its holder',
   async (world) => {

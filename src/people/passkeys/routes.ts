@@ -3,7 +3,7 @@ import { at, everybody, form, signedIn, those } from '#kit/http/route-line.ts';
 import { peoplePermissions } from '../core/permissions.ts';
 import { approveForm, removeForm, requirementForm, showAllPasskeys } from './admin.page.tsx';
 import { postChallenge } from './challenge.page.ts';
-import { requirePasskey } from './confirmation.page.tsx';
+import { isLastProtection, requirePasskey } from './confirmation.page.tsx';
 import { approveOwnForm, postPasskey, removeOwnForm, renameForm, showPasskeys } from './own.page.tsx';
 import { passkeyAdminPath, passkeysPath } from './rules.ts';
 import { postPasskeySignIn } from './sign-in.page.tsx';
@@ -16,7 +16,12 @@ export const passkeyRoutes: readonly Route[] = [
   at('GET', passkeysPath, signedIn(), showPasskeys),
   at('POST', passkeysPath, signedIn(), postPasskey),
   ...form(`${passkeysPath}/:id/nom`, signedIn(), renameForm),
-  ...form(`${passkeysPath}/:id/retrait`, signedIn(), removeOwnForm),
+  ...form(`${passkeysPath}/:id/retrait`, signedIn(), removeOwnForm).map((route) =>
+    requirePasskey(route, {
+      action: 'removePasskey',
+      when: (_form, { id }, visit) => isLastProtection(visit, id),
+    }),
+  ),
   ...form(`${passkeysPath}/:id/validation`, signedIn(), approveOwnForm).map((route) =>
     requirePasskey(route, { action: 'approvePasskey', always: true }),
   ),
