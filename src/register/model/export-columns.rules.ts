@@ -1,4 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
+import { isSizeUnknown, unknownSizeKind } from '../actors/unknown-size.rules.ts';
 import type { Actor, ActorRelation } from '../core/actor.rules.ts';
 import { plainFields } from '../core/plain-fields.rules.ts';
 import { publicSource } from '../core/source-name.rules.ts';
@@ -38,7 +39,9 @@ const releasedColumns: readonly Column<Actor>[] = [
   column('name', 'Nom', 'Name', (a) => a.name),
   listColumn('other_names', 'Autres noms, séparés par |', 'Other names, separated by |', (a) => a.otherNames),
   column('kind', 'Type, en code', 'Kind, as a code', (a) => a.kind),
-  column('kind_fr', 'Type, en français', 'Kind, in French', (a) => actorExportNames.kind.values[a.kind].fr),
+  column('kind_fr', 'Type, en français', 'Kind, in French', (a) =>
+    isSizeUnknown(a) ? unknownSizeKind.label.fr : actorExportNames.kind.values[a.kind].fr,
+  ),
   column('siren', 'SIREN, 9 chiffres', 'SIREN, 9 digits', (a) => a.siren),
   column('siren_source', 'Source du SIREN', 'Source of the SIREN', (a) => a.sirenSource?.url ?? null),
   column('commune', 'Commune', 'Town', (a) => a.commune),

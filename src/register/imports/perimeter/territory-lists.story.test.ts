@@ -127,6 +127,11 @@ onPeople('a size stays unknown until a file gives it, and is not lost afterwards
     assert.doesNotMatch((await world.visitor().get(path)).text, /PME/);
   (await world.visitor().get('/acteurs')).shows(smeOrUnknownLabel);
   assert.doesNotMatch((await lead.get('/acteurs/tableau')).text, /PME(?! ou)/);
+  const exported = await (await lead.raw('/acteurs.csv')).text();
+  assert.doesNotMatch(exported, /PME/);
+  const again = await checkColumns(lead, await send(lead, exported), {});
+  again.lacks(remarkWords.CELL_UNREAD);
+  assert.doesNotMatch(again.text, /PME/);
   const sizes = 'Nom;Qui;Ville\nIsolvane;PME;Grenoble\nJaspirel;Start-up;Meylan';
   await lead.send((await imported(lead, sizes)).done.form(importStepsWords.undo), {});
   assert.deepEqual(await column(world, 'kind'), first);
