@@ -1,4 +1,4 @@
-// What the published lists hold for three territories, worked out with none of Totem's code.
+// What the published lists hold for four territories, worked out with none of Totem's code.
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import { fundsRaised, letters, type RealList, townFinder } from './real-lists-expected.ts';
@@ -8,6 +8,7 @@ export const territories: Readonly<Record<string, readonly string[]>> = {
   'Grenoble, Grésivaudan, Voironnais': ['200040715', '200018166', '243800984'],
   'Nantes Métropole': ['244400404'],
   'Toulouse Métropole': ['243100518'],
+  'Aix-Marseille-Provence': ['200054807'],
 };
 
 interface Epci {

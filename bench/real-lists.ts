@@ -1,5 +1,5 @@
 // The seven published lists of ../shared/data/startup_lists, imported unedited into an empty instance on PostgreSQL.
-// First for each of three perimeters, then without one. Options: ONLY=territories, or the start of one's name; PEER=0 leaves Directus
+// First for each of four perimeters, then without one. Options: ONLY=territories, or the start of one's name; PEER=0 leaves Directus
 // out; STAY=1 keeps the last instance running until Ctrl-C; and those of peer.ts for Directus.
 
 import assert from 'node:assert/strict';
@@ -274,7 +274,7 @@ async function compareTerritory(
   say(
     `Of the fifteen best funded, Totem has ${found.length}. Totem: ${names.slice(0, 15).join(', ')}. Calculation: ${best.join(', ')}.`,
   );
-  say(await layerLines(lead, url));
+  say(await layerLines(lead, url, name));
   say(`${organisations} organisations are listed. Questions in each file: ${questions.join(', ')}.`);
   say(
     `Only in Totem: ${names.filter((one, at) => !expected.names.has(one) || names.indexOf(one) < at).join(', ')}`,

@@ -5,6 +5,7 @@ export { worldSketch } from './charts/world-map.component.tsx';
 export { ClosedTag, closureText } from './core/closed-tag.component.tsx';
 export { observatoryAnswers } from './dashboards/observatory/answers.component.ts';
 export { directoryBlock, directoryBlockChoices } from './data-blocks/blocks.component.ts';
+export { pictureSection } from './data-blocks/section.component.tsx';
 export { FindingCard, FindingDrawing, FindingNotes } from './finding-model/card.component.tsx';
 export { meetingRequests } from './introductions/company.component.ts';
 export { Logo } from './logos/logo.component.tsx';

@@ -119,7 +119,7 @@ export { closureWords, isClosedOn } from './core/closure.rules.ts';
 export { type Counting, countingChoices } from './core/counting.rules.ts';
 export { placeText } from './core/country.rules.ts';
 export { surveyLinkKind } from './core/link-kinds.rules.ts';
-export { directorySize, hasListed } from './core/listed.queries.ts';
+export { directorySize, hasListed, listedRows } from './core/listed.queries.ts';
 export { registerPermissions } from './core/permissions.ts';
 export { byProperty } from './core/plain-fields.rules.ts';
 export { publicSource, sourceName } from './core/source-name.rules.ts';

@@ -189,12 +189,12 @@ test('without scripts: the drawings, their links, the graph’s form', async () 
 test('a drawing is saved as a PNG made by the browser from its SVG', async () => {
   const context = await opened();
   const page = await context.newPage();
-  await page.goto(`${app.url}/acteurs/paysage?layer=hardware`);
+  await page.goto(`${app.url}/acteurs/carte?layer=hardware`);
   const [saved] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('button', { name: 'Image (PNG)' }).click(),
   ]);
-  assert.equal(saved.suggestedFilename(), 'paysage.png');
+  assert.equal(saved.suggestedFilename(), 'carte.png');
   const bytes = readFileSync(await saved.path());
   assert.equal(bytes.subarray(1, 4).toString(), 'PNG');
   assert.ok(bytes.readUInt32BE(16) > 2000, 'fine enough to be printed');

@@ -14,10 +14,18 @@ function articleSlides(articles: string): Slide[] {
   }));
 }
 
-/** By kind of slide: the organisations that may still be public. */
-export type NamesToShow = Readonly<Record<'names' | 'profiles', readonly string[]>>;
+/** By kind of slide: the organisations that may still be public. In a picture, they go by their slug. */
+export type NamesToShow = Readonly<Record<'names' | 'profiles' | 'slugs', readonly string[]>>;
 
-function withPublicItems(slide: Slide, { names, profiles }: NamesToShow): Slide[] {
+const drawnName = /<g data-path="\/acteurs\/([^"]+)">.*?<\/g>/gs;
+
+function withPublicItems(slide: Slide, { names, profiles, slugs }: NamesToShow): Slide[] {
+  if (slide.kind === 'bars' && slide.map) {
+    const svg = slide.map.svg.replace(drawnName, (drawn, slug: string) =>
+      slugs.includes(slug) ? drawn : '',
+    );
+    return [{ ...slide, map: { ...slide.map, svg } }];
+  }
   if (slide.kind === 'names')
     return [{ ...slide, items: slide.items.filter((name) => names.includes(name)) }];
   if (slide.kind !== 'profiles') return [slide];

@@ -122,7 +122,7 @@ function OpenRows({ visit, rows, limit, checks, ask }: Props & Pick<Drawing, 'as
     </>
   );
   return (
-    <div class="deciding-rows">
+    <div class="deciding-rows form-grid">
       <p
         class="notice deciding-balance"
         role="status"

@@ -4,9 +4,7 @@ import type { ActorLink } from '../core/actor.rules.ts';
 import type { RelationType } from '../core/vocabulary.rules.ts';
 import { type Moment, standingOf } from '../links/links.rules.ts';
 import { savedRequest } from '../saved-views/rules.ts';
-import { actorGraph, cutGraph, graphExtra, readGraph } from './graph.rules.ts';
-import { graphLayout } from './graph-layout.rules.ts';
-import { placeLabels, pushApart } from './placement.rules.ts';
+import { actorGraph, graphExtra, hubsOf, readGraph } from './graph.rules.ts';
 import { shownYears } from './timeline.rules.ts';
 
 const today: Moment = { kind: 'today', day: '2026-11-23' };
@@ -66,7 +64,7 @@ test('around an actor: its neighbours, the links between them, nobody further', 
   assert.equal(past.nodes.find((one) => one.slug === 'z')?.asked, false);
 });
 
-test('types narrow, and a graph too large keeps its centre and its most linked', () => {
+test('types narrow, and links are grouped around the centre, then the most linked', () => {
   const links = [
     link('a', 'b', ['2010', null]),
     link('b', 'c', ['2010', null]),
@@ -74,40 +72,23 @@ test('types narrow, and a graph too large keeps its centre and its most linked',
     link('a', 'e', ['2010', null]),
   ];
   assert.equal(actorGraph(links, { types: ['partner_of'], moment: all, around: null }).edges.length, 1);
-  const cut = cutGraph(actorGraph(links, { types: [], moment: all, around: 'e' }), 1);
+  const hubs = (given: readonly ActorLink[], around: string | null) =>
+    hubsOf(actorGraph(given, { types: [], moment: all, around })).map(({ slug, spokes }) =>
+      [slug, ...spokes.map(({ other }) => other.slug).sort()].join(' '),
+    );
+  assert.deepEqual(hubs(links, null), ['b a c d', 'a b e']);
+  assert.deepEqual(hubs(links.toReversed(), null), ['b a c d', 'a b e']);
+  assert.deepEqual(hubs(links, 'e'), ['e a']);
+  assert.deepEqual(hubs([], null), []);
+});
+
+test('a link between a company and a laboratory is drawn around the laboratory', () => {
+  const one = link('a', 'b', [null, null], 'spun_off_from');
+  const links = [{ ...one, to: { ...one.to, kind: 'academic' as const } }];
+  const hubs = hubsOf(actorGraph(links, { types: [], moment: all, around: null }));
   assert.deepEqual(
-    cut.nodes.map((one) => one.slug),
-    ['e'],
-  );
-});
-
-test('the same graph is always drawn the same, whatever the order it comes in', () => {
-  const nodes = ['a', 'b', 'c', 'd', 'e'];
-  const links = [
-    ['a', 'b'],
-    ['b', 'c'],
-    ['d', 'e'],
-  ] as const;
-  const first = graphLayout(nodes, links);
-  assert.deepEqual([...graphLayout(nodes, links)], [...first]);
-  const shuffled = graphLayout(nodes.toReversed(), links);
-  for (const node of nodes) assert.deepEqual(shuffled.get(node), first.get(node));
-  assert.equal(graphLayout([], []).size, 0);
-});
-
-test('marks no longer cover each other and stay inside; a name is written only where there is room', () => {
-  const marks = ['a', 'b', 'c', 'd'].map((key) => ({ key, x: 5, y: 5, radius: 10 }));
-  const places = [...pushApart(marks, { width: 200, height: 200, between: 24 }).values()];
-  for (const [rank, a] of places.entries()) {
-    assert.ok(a[0] >= 10 && a[1] >= 10);
-    for (const b of places.slice(rank + 1)) assert.ok(Math.hypot(a[0] - b[0], a[1] - b[1]) >= 23.5);
-  }
-  const wish = (key: string, x: number, y: number) => ({ key, text: 'Montbonnot', x, y, radius: 10 });
-  const picture = { width: 120, height: 60, size: 12 };
-  assert.equal(placeLabels([wish('a', 20, 30)], picture).length, 1);
-  assert.equal(
-    placeLabels([wish('a', 60, 30), wish('b', 62, 31), wish('c', 58, 29)], picture).length < 3,
-    true,
+    hubs.map(({ slug }) => slug),
+    ['b'],
   );
 });
 

@@ -21,6 +21,8 @@ export interface Drawing {
   /** What only this picture asks, to be kept in its addresses. */
   readonly extra: Extra;
   readonly controls: ComponentChildren;
+  /** Buttons and short notes beside the title. */
+  readonly tools?: ComponentChildren;
   /** Pages show it first, before the filters. */
   readonly answer?: ComponentChildren;
   /** Pages and frames show it in place of the sketch, its legend and its facts. */
@@ -29,6 +31,8 @@ export interface Drawing {
   readonly said?: string;
   /** Null when there is nothing to draw; `facts` then say why. */
   readonly sketch: Sketch | null;
+  /** The sketch and its facts for a file, where they are not the page's. */
+  readonly print?: () => Promise<{ readonly sketch: Sketch; readonly facts: readonly string[] }>;
   /** What pages show in place of a sketch that is too tall. Its file stays whole. */
   readonly folded?: readonly VNode[] | null;
   /** A second drawing, which pages show below the first. */

@@ -69,7 +69,7 @@ export function PictureFoot({ visit, picture, filters, drawing, maySave }: FootP
               </a>
             </li>
           )}
-          {drawing.sketch && (
+          {drawing.sketch && !drawing.print && (
             <li hidden>
               <button class="button" data-kind="quiet" type="button" data-png={svg} data-failed={w.pngFailed}>
                 {w.png}

@@ -3,16 +3,22 @@ import type { Reader } from '../core/territory.queries.ts';
 import { codesOf, type RelationType, relationTypes } from '../core/vocabulary.rules.ts';
 import { actorLinks } from '../links/links.queries.ts';
 import type { ActorFilters } from '../model/filters.rules.ts';
-import { type ActorGraph, actorGraph, cutGraph, type GraphNode, type GraphRequest } from './graph.rules.ts';
+import {
+  type ActorGraph,
+  actorGraph,
+  type GraphNode,
+  type GraphRequest,
+  type Hub,
+  hubsOf,
+} from './graph.rules.ts';
 
-/** More discs than this on one drawing are a cloud. */
+/** How many the form offers as centres. */
 const nodesMax = 180;
 
 /** All that the page of a graph needs from the register, whatever its language. */
 export interface GraphView {
   readonly whole: ActorGraph;
-  /** The part that is drawn. */
-  readonly shown: ActorGraph;
+  readonly hubs: readonly Hub[];
   /** How many actors the filters ask for. */
   readonly total: number;
   /** In the whole graph: links without a known beginning, and actors that the filters ask for. */
@@ -35,11 +41,14 @@ async function readView(
 ): Promise<GraphView> {
   const { links, total } = await actorLinks(ctx, filters);
   const whole = actorGraph(links, request, nodesMax);
-  const shown = cutGraph(whole, nodesMax);
+  const hubs = hubsOf(whole);
   const everybody =
     request.around === null ? whole : actorGraph(links, { ...request, around: null }, nodesMax);
   const centres = new Map(
-    [...everybody.nodes.slice(0, nodesMax), ...shown.nodes].map((one) => [one.slug, one]),
+    [...everybody.nodes.slice(0, nodesMax), ...whole.nodes.slice(0, nodesMax), ...hubs].map((one) => [
+      one.slug,
+      one,
+    ]),
   );
   const [types, dates] = [new Set<RelationType>(), new Set<string | null>()];
   for (const { type, fromDate, untilDate } of links) {
@@ -48,7 +57,7 @@ async function readView(
   }
   return {
     whole,
-    shown,
+    hubs,
     total,
     undated: whole.edges.filter((one) => one.undated).length,
     asked: whole.nodes.filter((one) => one.asked).length,

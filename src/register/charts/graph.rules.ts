@@ -2,6 +2,7 @@ import type { ActorLink, LinkEnd } from '../core/actor.rules.ts';
 import { codesOf, type RelationType, relationTypes } from '../core/vocabulary.rules.ts';
 import { type Moment, standingOf } from '../links/links.rules.ts';
 import type { Extra } from '../model/pictures.rules.ts';
+import { isSupport } from './landscape.rules.ts';
 
 /** What a graph asks besides the filters: which types of links, when, around whom. */
 export interface GraphRequest {
@@ -134,16 +135,61 @@ function nodesOf(edges: readonly GraphEdge[], ranked: number): GraphNode[] {
   return first.concat(all.filter((one) => one.degree < least));
 }
 
-/** The part of a graph that a drawing can hold: the centre and the most linked, with the links between them. */
-export function cutGraph(graph: ActorGraph, nodesMax: number): ActorGraph {
-  if (graph.nodes.length <= nodesMax) return graph;
-  const { centre } = graph;
-  const others = graph.nodes.slice(0, nodesMax).filter((one) => one.slug !== centre?.slug);
-  const nodes = centre === null ? others.slice(0, nodesMax) : [centre, ...others.slice(0, nodesMax - 1)];
-  const kept = new Set(nodes.map((one) => one.slug));
-  return {
-    ...graph,
-    nodes,
-    edges: graph.edges.filter(({ link }) => kept.has(link.from.slug) && kept.has(link.to.slug)),
-  };
+/** An organisation with its links, which a drawing puts around it. */
+export interface Hub extends GraphNode {
+  readonly isCentre: boolean;
+  /** By type. `edge` is the link's rank in the graph, and `side` is how the hub would say it. */
+  readonly spokes: readonly {
+    readonly edge: number;
+    readonly other: LinkEnd;
+    readonly type: RelationType;
+    readonly side: 'outward' | 'inward';
+  }[];
+}
+
+const hubsMax = 24;
+const spokesMax = 180;
+
+/** Cooperation first, so that it is drawn where there is no room for every link. */
+const typeOrder: readonly RelationType[] = [
+  'located_in',
+  'member_of',
+  'funded_by',
+  'partner_of',
+  'accelerated_by',
+  'incubated_by',
+  'spun_off_from',
+];
+
+/**
+ * The centre, then the most linked, where a laboratory, an accelerator or a large firm counts double. One whose links are all around
+ * earlier ones is left out.
+ */
+export function hubsOf({ nodes, edges, centre }: ActorGraph): Hub[] {
+  const weight = (node: GraphNode): number =>
+    node === centre ? Number.MAX_SAFE_INTEGER : node.degree * (isSupport(node.kind) ? 2.01 : 1);
+  const candidates = nodes
+    .toSorted((a, b) => weight(b) - weight(a) || (a.slug < b.slug ? -1 : 1))
+    .slice(0, 10 * hubsMax);
+  const spokesOf = new Map(candidates.map(({ slug }): [string, Hub['spokes'][number][]] => [slug, []]));
+  for (const [
+    edge,
+    {
+      link: { from, to, type },
+    },
+  ] of edges.entries()) {
+    spokesOf.get(from.slug)?.push({ edge, type, other: to, side: 'outward' });
+    spokesOf.get(to.slug)?.push({ edge, type, other: from, side: 'inward' });
+  }
+  const covered = new Set<number>();
+  const hubs = candidates.flatMap((node) => {
+    const spokes = spokesOf.get(node.slug) ?? [];
+    if (spokes.every(({ edge }) => covered.has(edge))) return [];
+    for (const { edge } of spokes) covered.add(edge);
+    spokes.sort(
+      (a, b) => typeOrder.indexOf(b.type) - typeOrder.indexOf(a.type) || a.type.localeCompare(b.type),
+    );
+    return [{ ...node, isCentre: node === centre, spokes: spokes.slice(0, spokesMax) }];
+  });
+  return hubs.slice(0, hubsMax);
 }

@@ -10,7 +10,6 @@ export const lookingWords = {
   timeline: { fr: 'Chronologie', en: 'Timeline' },
   dashboard: { fr: 'Tableau de bord', en: 'Dashboard' },
   mapTitle: { fr: 'La carte des organisations', en: 'Map of organisations' },
-  landscapeTitle: { fr: 'Le paysage des organisations', en: 'Ecosystem landscape' },
   graphTitle: { fr: 'Les liens entre organisations', en: 'Links between organisations' },
   timelineTitle: { fr: 'Chronologie des organisations', en: 'Timeline of organisations' },
   dashboardTitle: { fr: 'Le tableau de bord', en: 'Dashboard' },
@@ -27,8 +26,8 @@ export const lookingWords = {
     en: (heading: string) => `${heading}: organisations by sector and technology group.`,
   },
   graphLead: {
-    fr: 'Les liens connus entre organisations. Les organisations liées sont placées près les unes des autres. La distance n’est pas géographique.',
-    en: 'Known links between organisations. Linked organisations are drawn close together. Distance is not geographical.',
+    fr: 'Qui travaille avec qui, autour des organisations qui ont le plus de liens.',
+    en: 'Who works with whom, around the organisations that have the most links.',
   },
   timelineLead: {
     fr: 'Les débuts et fins d’activité des organisations, et les débuts et fins de leurs liens, par année.',
@@ -51,6 +50,7 @@ export const lookingWords = {
   },
   keep: { fr: 'Télécharger ou partager', en: 'Download or share' },
   svg: { fr: 'Image vectorielle (SVG)', en: 'Vector image (SVG)' },
+  pdf: { fr: 'Affiche (PDF)', en: 'Poster (PDF)' },
   png: { fr: 'Image (PNG)', en: 'Image (PNG)' },
   csv: { fr: 'Le tableau (CSV)', en: 'Table (CSV)' },
   geojson: { fr: 'Contours et nombres (GeoJSON)', en: 'Boundaries and counts (GeoJSON)' },
@@ -185,30 +185,40 @@ export const mapWords = {
 
 /** What the landscape says. */
 export const landscapeWords = {
-  largestSectors: {
-    fr: 'Seuls les principaux domaines sont affichés. Filtrez par domaine pour en voir un autre, ou ses sous-domaines.',
-    en: 'Only the largest sectors are shown. Filter by sector to see another one, or its sub-sectors.',
+  title: {
+    fr: (count: number) => `Le paysage : ${counted(count, 'fr', 'organisation')}`,
+    en: (count: number) => `The landscape: ${counted(count, 'en', 'organisation')}`,
+  },
+  wholeTitle: {
+    fr: (count: number) => `${counted(count, 'fr', 'organisation')}, du matériel aux usages`,
+    en: (count: number) => `${counted(count, 'en', 'organisation')}, from hardware to applications`,
   },
   caption: {
-    fr: 'Organisations listées, par domaine et par famille technologique',
-    en: 'Listed organisations, by sector and technology group',
+    fr: 'Organisations par famille technologique et par domaine',
+    en: 'Organisations by technology group and sector',
   },
-  several: {
-    fr: 'Une organisation qui a plusieurs domaines apparaît dans plusieurs cases. Les totaux la comptent une fois.',
-    en: 'An organisation with several sectors appears in several cells. Totals count it once.',
+  closed: { fr: ' (fermée)', en: ' (closed)' },
+  seeAll: { fr: (count: string) => `Voir les ${count}`, en: (count: string) => `See all ${count}` },
+  champions: { fr: 'Les champions sont encadrés', en: 'Champions are framed' },
+  funded: { fr: 'Les mieux financées sont encadrées', en: 'The best funded are framed' },
+  cut: {
+    fr: (named: string, all: string) =>
+      `L’affiche nomme ${named} organisations sur ${all} : dans chaque case, celles qui ont le plus de fonds levés, puis d’emplois.`,
+    en: (named: string, all: string) =>
+      `The poster names ${named} of ${all} organisations: in each box, those with the most funds raised, then jobs.`,
   },
-  order: { fr: 'Noms par ordre alphabétique.', en: 'Names in alphabetical order.' },
-  domain: { fr: 'Domaine', en: 'Sector' },
+  once: {
+    fr: 'Une entreprise qui a plusieurs domaines figure une fois, dans le plus grand.',
+    en: 'A company with several sectors appears once, in the largest.',
+  },
+  unknownLayer: {
+    fr: 'La famille technologique des « Autres entreprises » n’est pas connue.',
+    en: 'The technology group of “Other companies” is not known.',
+  },
+  band: { fr: 'Famille', en: 'Group' },
+  box: { fr: 'Domaine ou type', en: 'Sector or type' },
+  count: { fr: 'Organisations', en: 'Organisations' },
   total: { fr: 'Total', en: 'Total' },
-  others: {
-    fr: (count: string) => `et ${count} autres`,
-    en: (count: string) => `and ${count} more`,
-  },
-  other: { fr: 'et 1 autre', en: 'and 1 more' },
-  cell: {
-    fr: (count: string, layer: string, domain: string) => `${count} : ${layer}, ${domain}`,
-    en: (count: string, layer: string, domain: string) => `${count}: ${layer}, ${domain}`,
-  },
 } as const;
 
 /** What the graph says. */
@@ -248,22 +258,20 @@ export const graphWords = {
   undated: {
     fr: (count: number, text: string) =>
       count === 1
-        ? '1 lien sans date de début connue est en pointillé.'
-        : `${text} liens sans date de début connue sont en pointillé.`,
+        ? '1 lien n’a pas de date de début connue.'
+        : `${text} liens n’ont pas de date de début connue.`,
     en: (count: number, text: string) =>
-      count === 1
-        ? '1 link with no known start date is dashed.'
-        : `${text} links with no known start date are dashed.`,
+      count === 1 ? '1 link has no known start date.' : `${text} links have no known start date.`,
   },
   beside: {
     fr: (count: number, text: string) =>
       count === 1
-        ? '1 organisation ne correspond pas aux filtres, mais est liée aux résultats. Elle est représentée par un cercle vide.'
-        : `${text} organisations ne correspondent pas aux filtres, mais sont liées aux résultats. Elles sont représentées par un cercle vide.`,
+        ? '1 organisation ne correspond pas aux filtres, mais est liée aux résultats.'
+        : `${text} organisations ne correspondent pas aux filtres, mais sont liées aux résultats.`,
     en: (count: number, text: string) =>
       count === 1
-        ? '1 organisation outside the filters is shown as an outline because it is linked to the results.'
-        : `${text} organisations outside the filters are shown as outlines because they are linked to the results.`,
+        ? '1 organisation outside the filters is shown because it is linked to the results.'
+        : `${text} organisations outside the filters are shown because they are linked to the results.`,
   },
   alone: {
     fr: (count: number, text: string) =>
@@ -275,29 +283,25 @@ export const graphWords = {
   },
   cut: {
     fr: (shown: string, all: string) =>
-      `Le graphe montre les ${shown} organisations qui ont le plus de liens, sur ${all}. Le tableau liste leurs liens et le fichier CSV contient tous les liens. Filtrez pour voir les autres.`,
+      `L’image montre ${shown} liens sur ${all}, autour des organisations qui en ont le plus.`,
     en: (shown: string, all: string) =>
-      `The graph shows the ${shown} organisations with the most links, out of ${all}, and the table lists their links. The CSV file contains every link. Use the filters to see the others.`,
+      `The picture shows ${shown} of ${all} links, around the organisations that have the most.`,
   },
   rowsCut: {
     fr: (shown: string) =>
       `Seuls les ${shown} premiers sont affichés ; le fichier CSV contient la liste complète.`,
     en: (shown: string) => `Only the first ${shown} are shown. The CSV file has the full list.`,
   },
-  node: {
-    fr: (name: string, count: string) => `${name}, liens : ${count}`,
-    en: (name: string, count: string) => `${name}, links: ${count}`,
+  links: {
+    fr: (count: number, text: string) => `${text} ${count === 1 ? 'lien' : 'liens'}`,
+    en: (count: number, text: string) => `${text} ${count === 1 ? 'link' : 'links'}`,
   },
-  keyNode: {
-    fr: 'organisation correspondant aux filtres ; la taille dépend du nombre de liens',
-    en: 'organisation matching the filters; size shows the number of links',
+  drawn: { fr: (count: number) => `, dont ${count} ici`, en: (count: number) => `, ${count} shown` },
+  few: {
+    fr: 'Peu de liens sont saisis. Dans le tableau, cochez des entreprises, puis ajoutez-leur un lien vers le laboratoire dont elles sont issues, leur accélérateur ou un grand partenaire. Un fichier importé peut aussi les donner, et l’enquête annuelle les demande aux entreprises.',
+    en: 'Few links have been entered. In the table, tick companies, then add a link to the laboratory that they come from, their accelerator or a large partner. An imported file can give them too, and the yearly survey asks companies for them.',
   },
-  keyBeside: {
-    fr: 'organisation ne correspondant pas aux filtres',
-    en: 'organisation not matching the filters',
-  },
-  keyCentre: { fr: 'organisation au centre', en: 'organisation at the centre' },
-  keyUndated: { fr: 'lien sans date de début connue', en: 'link with no known start date' },
+  openTable: { fr: 'Ouvrir le tableau des organisations', en: 'Open the table of organisations' },
   none: {
     fr: 'Aucun lien ne correspond à ces critères. Essayez « toutes les dates », un autre type de lien, ou retirez un filtre.',
     en: 'No links match these filters. Try "all dates" or another type of link, or remove a filter.',
@@ -321,6 +325,8 @@ export const graphWords = {
 export const timelineWords = {
   caption: { fr: 'Année par année', en: 'Year by year' },
   year: { fr: 'Année', en: 'Year' },
+  others: { fr: (count: string) => `et ${count} autres`, en: (count: string) => `and ${count} more` },
+  other: { fr: 'et 1 autre', en: 'and 1 more' },
   begun: { fr: 'Début d’activité', en: 'Opened' },
   ended: { fr: 'Fin d’activité', en: 'Closed' },
   linksBegun: { fr: 'Liens créés', en: 'Links started' },

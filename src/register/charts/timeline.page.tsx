@@ -4,7 +4,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import type { ActorFilters } from '../model/filters.rules.ts';
 import { type Drawing, PictureKey, type Sketch } from './drawing.component.tsx';
-import { landscapeWords, lookingWords, timelineWords } from './messages.ts';
+import { lookingWords, timelineWords } from './messages.ts';
 import { type ActorYears, actorYears, type YearEvents } from './timeline.queries.ts';
 import { type ShownYear, shownYears } from './timeline.rules.ts';
 
@@ -174,7 +174,7 @@ function YearTable({ visit, found }: { visit: Visit; found: ActorYears }) {
 
 function Names({ visit, events }: { visit: Visit; events: YearEvents }) {
   const { lang } = visit;
-  const w = inLang(landscapeWords, lang);
+  const w = inLang(timelineWords, lang);
   const left = events.count - events.names.length;
   if (events.count === 0) return <span class="muted">0</span>;
   return (

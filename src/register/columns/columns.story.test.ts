@@ -218,7 +218,8 @@ onPeople('own sectors and kinds are renamed and merged; own values survive a mer
     ],
   );
   assert.deepEqual(await listedNames(lead, '/acteurs.json?ownKind=startup.deeptech'), ['Beta']);
-  shows(await lead.get('/acteurs/paysage'), 'Santé 2 2 › Biotechnologies 1 1');
+  shows(await lead.get('/acteurs/paysage'), 'Santé 2');
+  shows(await lead.get('/acteurs/paysage?domain=health.biotech'), 'Biotechnologies 1');
   assert.doesNotMatch((await lead.get('/acteurs/paysage.csv')).body, /biotech/i);
   shows(await lead.get('/recherche?q=beta'), 'Deep tech');
   const alpha = await actor('alpha');

@@ -1,24 +1,33 @@
 import { sql } from 'kysely';
 import { countryName } from '#kit/base/countries.ts';
-import type { Lang } from '#kit/base/i18n.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
 import { standingValues } from '../actors/values.queries.ts';
+import { championSlugs, leadingFirst } from '../charts/landscape.queries.ts';
 import { companyAddressees } from '../companies/people.queries.ts';
 import { selectableAmong } from '../company-facts/facts.queries.ts';
+import { isClosedOn } from '../core/closure.rules.ts';
 import { isAbroad } from '../core/country.rules.ts';
+import { type ListedRow, listedRows } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { listedFor } from '../core/visibility.queries.ts';
+import type { Layer } from '../core/vocabulary.rules.ts';
+import { companyKinds } from '../figure-data/fact.rules.ts';
+import { factText } from '../figure-data/fact-text.rules.ts';
 import { latestHeadcount } from '../figure-data/latest-headcount.rules.ts';
-import { isStale } from '../figure-data/summary.rules.ts';
+import { isStale, latestOf } from '../figure-data/summary.rules.ts';
 import { actorLogos } from '../logos/queries.ts';
+import type { StoredLogo } from '../logos/rules.ts';
 import { type FieldValue, isDenial } from '../model/actor-fields.rules.ts';
 import { type CountedPerimeter, townSide } from '../places/in-perimeter.rules.ts';
 import { countedPerimeter } from '../places/local-rows.queries.ts';
+import { layerProposals } from '../settings/layers.queries.ts';
 import type { Presentation } from './rules.ts';
 
 /** The territory's public organisations among these, by name. */
 export async function readPresentations(ctx: Reader, slugs: readonly string[]): Promise<Presentation[]> {
   const { rows } = await sql<Omit<Presentation, 'hasLogo' | 'addressCount'>>`
-    select id, slug, name, summary_fr as french, summary_en as english, translated_hash is not null as "isOutdated", website
+    select id, slug, name, summary_fr as french, summary_en as english, translated_hash is not null as "isOutdated", website, layer
     from register.actor where slug = any(${slugs}::text[]) and ${listedFor({ db: ctx.db })} and ${owned(ctx)}
     order by sort_name, rank`.execute(ctx.db);
   const logos = await actorLogos(ctx, slugs);
@@ -34,18 +43,62 @@ export async function readPresentations(ctx: Reader, slugs: readonly string[]): 
   }));
 }
 
-/** The ids of the companies among these whose headcount, even a confidential one, is unknown or old. */
-export async function lackingHeadcount(
-  ctx: Reader,
+export interface Organisation extends Presentation {
+  readonly logo: StoredLogo | undefined;
+  readonly isChampion: boolean;
+  /** Undefined where a person or a list gave its layer. */
+  readonly proposal: Layer | null | undefined;
+  /** It is a company whose headcount, even a confidential one, is unknown or old. */
+  readonly lacksHeadcount: boolean;
+  readonly lacksFunds: boolean;
+  readonly headcount: Said | null;
+  readonly raisedCents: bigint | null;
+}
+
+/** The public companies that are open, in the order in which they matter. */
+export async function leadingCompanies(ctx: Ctx, today: string): Promise<ListedRow[]> {
+  const rows = (await listedRows(ctx)).filter(
+    (row) => isCompany(row.kind) && !isClosedOn(row.activeUntil, today),
+  );
+  return leadingFirst(ctx, rows, await championSlugs(ctx), today);
+}
+
+function isCompany(kind: string): boolean {
+  return companyKinds.some((one) => one === kind);
+}
+
+/** In the order of `slugs`. */
+export async function readOrganisations(
+  ctx: Ctx,
   slugs: readonly string[],
   today: string,
-): Promise<Set<string>> {
-  const companies = await selectableAmong(ctx, slugs);
-  const lacking = companies.filter((one) => {
-    const latest = latestHeadcount(one.facts, today);
-    return latest === null || isStale(latest, today);
+): Promise<Organisation[]> {
+  const [logos, champions, proposals] = [
+    await actorLogos(ctx, slugs),
+    await championSlugs(ctx),
+    await layerProposals(ctx),
+  ];
+  const facts = new Map((await selectableAmong(ctx, slugs)).map((one) => [one.id, one.facts]));
+  const presentations = (await readPresentations(ctx, slugs)).sort(
+    (a, b) => slugs.indexOf(a.slug) - slugs.indexOf(b.slug),
+  );
+  return presentations.map((one) => {
+    const own = facts.get(one.id);
+    const latest = own ? latestHeadcount(own, today) : null;
+    const { headcount, raised } = own ? latestOf(own) : { headcount: null, raised: null };
+    const people = (lang: Lang): string =>
+      headcount ? `${factText(headcount, lang)} (${headcount.date.slice(0, 4)})` : '';
+    return {
+      ...one,
+      logo: logos.get(one.slug),
+      isChampion: champions.includes(one.slug),
+      proposal: proposals.get(one.id),
+      lacksHeadcount: own !== undefined && (latest === null || isStale(latest, today)),
+      lacksFunds: own !== undefined && own.round.length === 0,
+      headcount: headcount ? { fr: people('fr'), en: people('en') } : null,
+      raisedCents: raised?.euroCents ?? null,
+    };
   });
-  return new Set(lacking.map((one) => one.id));
 }
 
 export interface OtherPlace {

@@ -1,7 +1,8 @@
 // What an organisation's card lacks before it is put forward.
-import { websiteStanding } from '../core/website.rules.ts';
 
-export const completionPath = '/territoire/pages-a-completer';
+import { completionPath } from '../core/table-selection.rules.ts';
+import type { Layer } from '../core/vocabulary.rules.ts';
+import { websiteStanding } from '../core/website.rules.ts';
 
 /** In one form. */
 export const completedMax = 25;
@@ -15,6 +16,7 @@ export interface Presentation {
   /** The French text changed after the English one was written. */
   readonly isOutdated: boolean;
   readonly website: string | null;
+  readonly layer: Layer | null;
   readonly hasLogo: boolean;
   readonly addressCount: number;
 }
@@ -38,6 +40,11 @@ export function presentationGaps(one: Presentation): PresentationGap[] {
   else if (websiteStanding(one.website) === 'unchecked') gaps.push('uncheckedWebsite');
   if (one.addressCount === 0) gaps.push('address');
   return gaps;
+}
+
+/** The address to try in place of one that starts with http. */
+export function secureWebsite({ website }: Presentation): string | null {
+  return website && /^http:\/\//i.test(website) ? `https${website.slice('http'.length)}` : null;
 }
 
 /** The form for these organisations, which then returns to `back`. */

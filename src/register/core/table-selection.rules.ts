@@ -8,3 +8,5 @@ export interface TableSelection {
 export const championPickPath = '/territoire/acteurs/selection/champions';
 export const delegatePickPath = '/territoire/acteurs/selection/mission';
 export const invitationPickPath = '/territoire/acteurs/selection/invitation';
+
+export const completionPath = '/territoire/pages-a-completer';

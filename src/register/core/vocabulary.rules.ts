@@ -19,7 +19,7 @@ export type Kind = keyof typeof kinds;
 export const layers = {
   hardware: { fr: 'Matériel', en: 'Hardware' },
   software: { fr: 'Logiciel', en: 'Software' },
-  domain: { fr: 'Domaines d’application', en: 'Application areas' },
+  domain: { fr: 'Usages', en: 'Applications' },
   transversal: { fr: 'Transversal', en: 'Cross-cutting' },
 } as const satisfies Record<string, Said>;
 export type Layer = keyof typeof layers;

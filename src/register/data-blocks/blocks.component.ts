@@ -7,7 +7,7 @@ import { scopedPath } from '#kit/context/scope.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { documentColours } from '#kit/pdf/document-colours.ts';
 import { mapPicture } from '../charts/map-picture.component.tsx';
-import { isClosedOn } from '../core/closure.rules.ts';
+import type { CanvasSize } from '../charts/posters/names.component.tsx';
 import { countIn } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { publicReader } from '../core/visibility.queries.ts';
@@ -30,12 +30,11 @@ import { localActors } from '../model/local-filter.rules.ts';
 import { localRows } from '../places/local-rows.queries.ts';
 import { headlineFigures, type LargeFigure } from '../profile/headline-figures.component.tsx';
 import { blockWords } from './messages.ts';
+import { type PictureId, pictureSvg, territoryPicture } from './pictures.component.ts';
 import type { BlockItem, BlockTexts, DirectoryBlock } from './rules.ts';
 
 const sourcesMax = 4;
 const townsMax = 8;
-const sectorsMax = 9;
-const namesMax = 6;
 const href = (path: string): string => path;
 
 /** The blocks that this territory's directory can fill. */
@@ -46,7 +45,7 @@ export async function directoryBlockChoices(
   const ctx = publicReader(reader);
   const charts = (await localRows(ctx)).length === 0 ? [] : (await readCharts(ctx))[lang];
   return [
-    ...(['figures', 'map', 'landscape'] as const).map((id) => ({ id, label: blockWords[id][lang] })),
+    ...(['figures', 'map', 'landscape', 'links'] as const).map((id) => ({ id, label: blockWords[id][lang] })),
     ...charts
       .filter((chart) => chart.values().length > 1)
       .map((chart) => ({ id: chartId(chart), label: chartTitle(chart, lang) })),
@@ -60,7 +59,8 @@ export async function directoryBlock(reader: Ctx, id: string): Promise<Directory
   const measured = await measureTerritory(ctx, civilDay(ctx.now()));
   if (id === 'figures') return figuresBlock(ctx, measured);
   if (id === 'map') return mapBlock(ctx, measured);
-  if (id === 'landscape') return landscapeBlock(ctx, measured);
+  if (id === 'landscape' || id === 'links') return pictureBlock(ctx, measured, id, 'document');
+  if (id === 'landscape-slide') return pictureBlock(ctx, measured, 'landscape', 'slide');
   return id.startsWith('chart-') ? chartBlock(ctx, measured, id) : observatoryBlock(ctx, measured, id);
 }
 
@@ -87,8 +87,8 @@ function blockOf(
   return block.fr.items.length === 0 ? null : block;
 }
 
-function countItem(label: string, count: number, lang: Lang, note = ''): BlockItem {
-  return { label, text: formatNumber(count, lang), value: count, note };
+function countItem(label: string, count: number, lang: Lang): BlockItem {
+  return { label, text: formatNumber(count, lang), value: count, note: '' };
 }
 
 function valueText(text: string, isMinimum: boolean | undefined, lang: Lang): string {
@@ -170,40 +170,22 @@ async function mapBlock(ctx: Ctx, measured: DirectoryMeasure): Promise<Directory
   return block && { ...block, svg: picture.svg, credit: picture.credit };
 }
 
-async function landscapeBlock(ctx: Ctx, measured: DirectoryMeasure): Promise<DirectoryBlock | null> {
-  // A large employer's headcount is in no total, but ranks it here.
-  const jobs = new Map(
-    measured.companies.map(({ organisation, jobs: counted }) => [
-      organisation.id,
-      (counted ?? organisation.headcounts.at(-1))?.value ?? 0,
-    ]),
-  );
-  const rows = (await localRows(ctx))
-    .filter((row) => !isClosedOn(row.activeUntil, measured.day))
-    .sort((a, b) => (jobs.get(b.id) ?? -1) - (jobs.get(a.id) ?? -1));
-  const { sectors: lines } = await leadingLines(ctx, localActors);
-  const sectors = lines
-    .filter(
-      ({ key, unknown, filters }) =>
-        filters && !unknown && !lines.some((one) => key.startsWith(`${one.key}.`)),
-    )
-    .slice(0, sectorsMax)
-    .map(({ key, label, count }) => {
-      const named = rows
-        .filter((row) => row.domains.includes(key) || row.subdomains.includes(key))
-        .slice(0, namesMax);
-      return {
-        label,
-        count,
-        names: named.map((row) => row.name).join(', ') + (count > named.length ? '…' : ''),
-      };
-    });
+async function pictureBlock(
+  ctx: Ctx,
+  measured: DirectoryMeasure,
+  id: PictureId,
+  size: CanvasSize,
+): Promise<DirectoryBlock | null> {
+  const found = await territoryPicture(ctx, id);
+  if (!found) return null;
   const texts = (lang: Lang): OwnTexts => ({
-    title: blockWords.landscape[lang],
-    items: sectors.map(({ label, count, names }) => countItem(label[lang], count, lang, names)),
-    definition: `${blockWords.organisationsDefinition[lang]} ${blockWords.landscapeDefinition[lang]}`,
+    title: found.title(lang),
+    items: found.items(lang),
+    definition: [blockWords.organisationsDefinition[lang], ...found.facts(size, lang)].join(' '),
   });
-  return blockOf('figures', measured, [], texts, blockWords.withClosed);
+  const block = blockOf('map', measured, [], texts, blockWords.withClosed);
+  const [svg, svgEn] = [await pictureSvg(ctx, found, size, 'fr'), await pictureSvg(ctx, found, size, 'en')];
+  return block && { ...block, svg, svgEn, isWide: true };
 }
 
 async function readCharts(ctx: Ctx): Promise<Said<Chart[]>> {

@@ -1,10 +1,8 @@
 export const blockWords = {
   figures: { fr: 'Le territoire en chiffres', en: 'The territory in figures' },
   map: { fr: 'Carte des entreprises', en: 'Map of companies' },
-  landscape: {
-    fr: 'Paysage : les organisations des principaux domaines',
-    en: 'Landscape: organisations in the main sectors',
-  },
+  landscape: { fr: 'Le paysage des organisations', en: 'The landscape of organisations' },
+  links: { fr: 'Les liens entre organisations', en: 'The links between organisations' },
   organisations: {
     fr: (by: string) => `Organisations ${by.toLowerCase()}`,
     en: (by: string) => `Organisations ${by.toLowerCase()}`,
@@ -20,10 +18,6 @@ export const blockWords = {
     en: 'organisations of every type, including closed ones',
   },
   activeOnly: { fr: 'entreprises en activité', en: 'active companies' },
-  landscapeDefinition: {
-    fr: 'Chacune est comptée dans chacun de ses domaines. Celles qui ont le plus d’emplois connus sont citées en premier.',
-    en: 'Each is counted in each of its sectors. Those with the most known jobs are named first.',
-  },
   townsNote: { fr: 'd’implantation', en: 'where they are based' },
   onMap: {
     fr: (shown: string, all: string) =>

@@ -5,7 +5,7 @@ import { csvChunks, inBatches } from '#kit/formats/csv-stream.ts';
 import { download } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import { streamOf } from '#kit/http/stream-of.ts';
-import { svgFile } from '#kit/http/svg-file.tsx';
+import { pictureFile } from '#kit/http/svg-file.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import type { Drawing, Href } from '../charts/drawing.component.tsx';
@@ -56,7 +56,10 @@ export function showPicture(picture: Drawn): Screen {
       description: drawing.lead,
       crumbs: directoryCrumbs(lang),
       heading: { lead: drawing.lead },
-      actions: [viewMenu(visit, filters, picture)],
+      actions: [
+        viewMenu(visit, filters, picture),
+        counts.total > 0 && <div class="row">{drawing.tools}</div>,
+      ],
       body: (
         <>
           {await viewTabs(visit, filters, picture)}
@@ -108,19 +111,25 @@ export function showPictureSvg(picture: Drawn): Screen {
     const { request, counts } = await readLooking(visit.ctx, visit.url.searchParams);
     const { filters } = request;
     const drawing = await draw[picture](visit, filters, (path) => site.publicUrl + visit.href(path));
-    const sketch = found(drawing.sketch);
+    const { sketch, facts } = (drawing.sketch && (await drawing.print?.())) ?? {
+      ...drawing,
+      sketch: found(drawing.sketch),
+    };
     const said = filtersSaid(filters, lang, namesIn(counts.facets), counts.own);
     const lines = [
       ...(drawing.said === undefined ? [] : [`${drawing.said}.`]),
-      ...(said === '' && drawing.fileName ? [] : [w.filtersSaid(said === '' ? w.noFilter : said)]),
-      ...drawing.facts,
+      ...(said === '' && (drawing.fileName || drawing.print)
+        ? []
+        : [w.filtersSaid(said === '' ? w.noFilter : said)]),
+      ...facts,
       ...creditLines(visit, await registerDate(visit.ctx), drawing.credits),
       `${site.publicUrl}${visit.href(picturePaths[picture])}`,
     ];
-    const { title } = drawing;
-    return svgFile(
+    const title = drawing.print ? `${site.identity.name} · ${drawing.title}` : drawing.title;
+    return pictureFile(
       { lang, title, lines, width: sketch.width, height: sketch.height, picture: sketch.node },
-      `${drawing.fileName ?? nameOf(picture)}.svg`,
+      drawing.fileName ?? nameOf(picture),
+      drawing.print ? visit.url.searchParams.get('format') : null,
     );
   };
 }

@@ -76,15 +76,17 @@ for (const query of [
   });
 }
 
-story('every disc and every crossing leads to as many actors as it says', async (world) => {
+story('every disc, band and box leads to as many actors as it says', async (world) => {
   const visitor = world.visitor();
   for (const name of ['carte', 'paysage']) {
     const page = await visitor.get(`/acteurs/${name}?kind=startup`);
-    const links = page.root.querySelectorAll('.picture a');
+    const links = page.root.querySelectorAll(
+      name === 'carte' ? '.picture a' : '[data-names=wide] a:has([data-count])',
+    );
     assert.ok(links.length > 3, name);
     for (const link of links) {
       const href = (link.getAttribute('href') ?? '').replaceAll('&amp;', '&');
-      const number = link.querySelector('text')?.text;
+      const number = (link.querySelector('[data-count]') ?? link.querySelector('text'))?.text;
       assert.equal(countOf(await visitor.get(href)), Number(number), href);
     }
   }
@@ -201,7 +203,7 @@ story('the graph around an actor comes from its page; what an address cannot mea
   const link = profile.root.querySelectorAll('a').find((one) => one.text === 'Voir le graphe de ses liens');
   const graph = await visitor.get((link?.getAttribute('href') ?? '').replaceAll('&amp;', '&'));
   assert.equal(graph.root.querySelector('h1')?.text, 'Liens de Minalogic');
-  assert.equal(graph.root.querySelectorAll('.picture .p-node-centre').length >= 1, true);
+  assert.equal(graph.root.querySelectorAll('[data-names=wide] .p-cell-held').length, 1);
   const lost = await visitor.get('/acteurs/graphe?autour=personne&annee=hier&type=ami&kind=ovni');
   for (const said of ['personne', 'hier', 'ami', 'ovni']) assert.match(lost.text, new RegExp(`« ${said} »`));
   const drawn = async () => (await text(world, '/acteurs/graphe.svg')).replace(/\s+/g, ' ');

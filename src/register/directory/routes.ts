@@ -17,7 +17,7 @@ export const directoryRoutes = (findCohorts: FindCohorts): Route[] => [
   at('GET', '/acteurs/carte.svg', everybody(), showPictureSvg('map'), steady),
   at('GET', '/acteurs/carte.csv', everybody(), showPictureCsv('map'), steady),
   at('GET', '/acteurs/paysage', everybody(), showPicture('landscape'), steady),
-  at('GET', '/acteurs/paysage.svg', everybody(), showPictureSvg('landscape'), steady),
+  at('GET', '/acteurs/paysage.svg', everybody(), inTurn(showPictureSvg('landscape')), steady),
   at('GET', '/acteurs/paysage.csv', everybody(), showPictureCsv('landscape'), steady),
   at('GET', '/acteurs/graphe', everybody(), inTurn(showPicture('graph')), steady),
   at('GET', '/acteurs/graphe.svg', everybody(), inTurn(showPictureSvg('graph')), steady),

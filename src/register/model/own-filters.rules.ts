@@ -17,6 +17,9 @@ export interface OwnFacet {
 export const linkedKey = 'linkedTo';
 export const linkedLabel: Said = { fr: 'Organisation liée', en: 'Linked organisation' };
 
+/** Leaves out the organisations of a sector. */
+export const notDomainKey = 'notDomain';
+
 export const boundWords: Readonly<Record<'min' | 'max', Said>> = {
   min: { fr: 'minimum', en: 'minimum' },
   max: { fr: 'maximum', en: 'maximum' },
@@ -25,7 +28,9 @@ export const boundWords: Readonly<Record<'min' | 'max', Said>> = {
 export function readOwnFilters(params: URLSearchParams): OwnFilter[] {
   return [...params]
     .filter(([name]) =>
-      /^(?:ownKind|local|member|stage|need|country|linkedTo|col_\d{1,6}(?:\.m(?:in|ax))?)$/.test(name),
+      /^(?:ownKind|local|member|stage|need|country|linkedTo|notDomain|col_\d{1,6}(?:\.m(?:in|ax))?)$/.test(
+        name,
+      ),
     )
     .map(
       ([name, value]): OwnFilter => [

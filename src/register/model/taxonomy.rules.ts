@@ -116,8 +116,8 @@ export const layerDefinitions: Readonly<Record<Layer, Said>> = {
     en: 'Software, digital services and related research.',
   },
   domain: {
-    fr: 'Secteurs et applications qui associent matériel et logiciel.',
-    en: 'Industries and applications that combine hardware and software.',
+    fr: 'Produits et services qui appliquent la technologie à un secteur : soins, biotechnologies, alimentation, commerce.',
+    en: 'Products and services that apply technology to one industry: care, biotechnology, food, retail.',
   },
   transversal: {
     fr: 'Services communs à toutes les familles technologiques : accompagnement, financement, lieux, formation, institutions.',
@@ -127,8 +127,8 @@ export const layerDefinitions: Readonly<Record<Layer, Said>> = {
 
 /** Under the question that asks a company for its layer. */
 export const layerHint: Said = {
-  fr: 'Ce que vous vendez : du matériel, du logiciel, les deux pour un secteur (« Domaines d’application »), ou des services à tous (« Transversal »).',
-  en: 'What you sell: hardware, software, both for one industry (“Application areas”), or services to all (“Cross-cutting”).',
+  fr: 'Ce que vous vendez : du matériel, du logiciel, un produit ou un service qui les applique à un secteur (« Usages »), ou des services à tous (« Transversal »).',
+  en: 'What you sell: hardware, software, a product or service that applies them to one industry (“Applications”), or services to all (“Cross-cutting”).',
 };
 
 /** What each field of use takes in. */

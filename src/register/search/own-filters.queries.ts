@@ -3,6 +3,7 @@ import { plainText } from '#kit/base/text.ts';
 import { isOrdered, meets } from '#kit/fields/condition.ts';
 import { type CellValue, valueList } from '#kit/fields/field.ts';
 import { ownKinds } from '../actors/own-kinds.queries.ts';
+import { facetNames } from '../actors/subdomains.queries.ts';
 import { withAcronym } from '../core/acronym.rules.ts';
 import { keptDuringEdits } from '../core/cache.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
@@ -11,8 +12,16 @@ import type { Field } from '../fields/field.rules.ts';
 import { ownFields } from '../fields/queries.ts';
 import { roundKinds } from '../figure-data/fact.rules.ts';
 import { stages } from '../figure-data/stage.rules.ts';
+import { facetLabel } from '../model/facet-label.rules.ts';
 import { localKey } from '../model/local-filter.rules.ts';
-import { linkedKey, linkedLabel, type OwnFacet, type OwnFilter } from '../model/own-filters.rules.ts';
+import {
+  linkedKey,
+  linkedLabel,
+  notDomainKey,
+  type OwnFacet,
+  type OwnFilter,
+} from '../model/own-filters.rules.ts';
+import { isDomain } from '../model/taxonomy.rules.ts';
 import { countryChoices } from '../need-data/cells.rules.ts';
 import { needFilterLabels, needKinds, needLabels } from '../need-data/need.rules.ts';
 import { currentNeeds } from '../need-data/queries.ts';
@@ -62,7 +71,16 @@ export async function publicFields(ctx: Reader, asked: readonly OwnFilter[] = []
     ...(hasStages ? [stageField] : []),
     ...others,
     ...(isAsked(linkedKey) ? [await linkedField(ctx, asked)] : []),
+    ...(isAsked(notDomainKey) ? [await notDomainField(ctx, asked)] : []),
   ];
+}
+
+async function notDomainField(ctx: Reader, asked: readonly OwnFilter[]): Promise<Field> {
+  const names = await facetNames(ctx);
+  const choices = [...new Set(asked.flatMap(([name, code]) => (name === notDomainKey ? code : [])))]
+    .filter((code) => isDomain(code) || names('domain', code))
+    .map((code) => ({ code, label: facetLabel('domain', code, names('domain', code)), parent: null }));
+  return { ...stageField, key: notDomainKey, label: { fr: 'Sauf', en: 'Except' }, choices };
 }
 
 /** An organisation that the public cannot see finds nobody, like one that does not exist. */
@@ -109,7 +127,7 @@ interface FieldFilter {
 /** Of several choices any will do; bounds and words must all hold. An unknown value passes no filter. */
 function filterOn(field: Field, asked: readonly OwnFilter[]): FieldFilter {
   const { key, choices } = field;
-  const hasChoices = choices.length > 0;
+  const hasChoices = choices.length > 0 || key === notDomainKey;
   const applied = asked.filter(([name, text]) => {
     if (isOrdered(field)) return name.startsWith(`${key}.`) && bound(field, text) !== null;
     return name === key && (!hasChoices || choices.some(({ code }) => code === text));
@@ -127,7 +145,8 @@ function filterOn(field: Field, asked: readonly OwnFilter[]): FieldFilter {
     };
   });
   const passes = ({ values }: ValuesRow): boolean =>
-    tests.length === 0 || tests[hasChoices ? 'some' : 'every']((test) => test(values[key] ?? null));
+    tests.length === 0 ||
+    tests[hasChoices ? 'some' : 'every']((test) => test(values[key] ?? null)) !== (key === notDomainKey);
   return { field, applied, passes };
 }
 

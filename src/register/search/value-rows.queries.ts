@@ -4,13 +4,13 @@ import { sql } from 'kysely';
 import { memoize } from '#kit/base/memoize.ts';
 import { type CellValue, valueList } from '#kit/fields/field.ts';
 import { cachedRows, keptDuringEdits } from '../core/cache.queries.ts';
-import type { ListedRow } from '../core/listed.queries.ts';
+import { type ListedRow, listedRows } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { ownFields } from '../fields/queries.ts';
 import { type FiguresRow, publicFigureRows } from '../figure-data/cache.queries.ts';
 import { declaredStageKey, furthestStage, type Stage, stageOf } from '../figure-data/stage.rules.ts';
 import { localKey } from '../model/local-filter.rules.ts';
-import { linkedKey, type OwnFilter } from '../model/own-filters.rules.ts';
+import { linkedKey, notDomainKey, type OwnFilter } from '../model/own-filters.rules.ts';
 import { type ActorNeeds, currentNeeds } from '../need-data/queries.ts';
 import { localRows } from '../places/local-rows.queries.ts';
 import { askedOrganisations, type LinkedOrganisation } from './linked.queries.ts';
@@ -120,6 +120,15 @@ const localValues = memoize((rows: readonly ListedRow[]): Rows => {
   return rows.map(({ id, rank }) => ({ id, rank, values }));
 });
 
+const sectorValues = memoize(
+  (rows: readonly ListedRow[]): Rows =>
+    rows.map(({ id, rank, domains, subdomains }) => ({
+      id,
+      rank,
+      values: { [notDomainKey]: [...domains, ...subdomains] },
+    })),
+);
+
 const linkedValues = memoize((organisations: readonly LinkedOrganisation[]): Rows => {
   const rows = new Map<string, ValuesRow>();
   for (const { slug, linked } of organisations)
@@ -130,11 +139,13 @@ const linkedValues = memoize((organisations: readonly LinkedOrganisation[]): Row
   return [...rows.values()];
 });
 
-/** Who is in the territory, and who is linked to an organisation, are added only if they are `asked` for. */
+/** Sectors, who is in the territory and who is linked to an organisation are added only if they are `asked` for. */
 export async function valueRows(ctx: Reader, asked: readonly OwnFilter[] = []): Promise<Rows> {
   const stored = await storedRows(ctx, await publicKeys(ctx));
   const staged = stageRows(roundStages(await publicFigureRows(ctx)), await declaredStageRows(ctx));
   const usual = joined(joined(stored)(staged))(needValues(await currentNeeds(ctx)));
-  const rows = joined(usual)(linkedValues(await askedOrganisations(ctx, asked)));
+  const linked = joined(usual)(linkedValues(await askedOrganisations(ctx, asked)));
+  const hasSectors = asked.some(([name]) => name === notDomainKey);
+  const rows = hasSectors ? joined(linked)(sectorValues(await listedRows(ctx))) : linked;
   return asked.some(([name]) => name === localKey) ? joined(rows)(localValues(await localRows(ctx))) : rows;
 }

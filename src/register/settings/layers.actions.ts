@@ -1,6 +1,4 @@
-import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
-import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
@@ -12,12 +10,10 @@ import { showValues, storeValues, withdrawValues } from '../actors/values.action
 import { holdValues } from '../actors/values.queries.ts';
 import { inferredLayerTitle } from '../core/inferred-layer.queries.ts';
 import { taxonomyPermissions } from '../core/permissions.ts';
-import { territoryOf } from '../core/territory.queries.ts';
 import type { Layer } from '../core/vocabulary.rules.ts';
 import { storeSource } from '../sources/actions.ts';
 import { teamSource } from '../sources/rules.ts';
-import { companiesWithoutLayer, inferredValues, readTagChoices } from './layers.queries.ts';
-import { meaningOf, proposedLayers, type TagChoices, tagUses } from './layers.rules.ts';
+import { inferredValues, layerProposals } from './layers.queries.ts';
 import type { Writer } from './sector-values.actions.ts';
 
 export interface LayerRequest {
@@ -51,19 +47,6 @@ function change(
   });
 }
 
-/** Stores those that differ from what is proposed, and answers their number. */
-async function storeTagChoices({ tx, reader, author }: Writer, given: TagChoices): Promise<number> {
-  const held = await readTagChoices(reader);
-  const rows = [...given]
-    .filter(([tag, layer]) => layer !== (meaningOf(tag, held)?.layer ?? null))
-    .map(([tag, layer]) => ({ id: newId(author.at), tag, layer }));
-  await sql`insert into register.layer_tag (id, territory_id, tag, layer)
-    select id, ${territoryOf(reader)}, tag, layer
-    from jsonb_to_recordset(${JSON.stringify(rows)}::jsonb) as one (id uuid, tag text, layer text)
-    on conflict on constraint layer_tag_once do update set layer = excluded.layer`.execute(tx);
-  return rows.length;
-}
-
 async function enterLayers({ tx, author }: Writer, added: readonly [string, Layer][]): Promise<void> {
   if (added.length === 0) return;
   const { acting, at } = author;
@@ -94,15 +77,11 @@ async function replaceInferred(writer: Writer, wanted: ReadonlyMap<string, Layer
   return changed.length;
 }
 
-/** Keeps the team's choices, and gives each company that has no other layer the one that its tags now show. */
-export function applyLayers(request: LayerRequest, given: TagChoices): Promise<Outcome> {
+/** Gives each company that has no other layer the one that is proposed now. */
+export function applyLayers(request: LayerRequest): Promise<Outcome> {
   return change(request, 'layers.applied', async (writer) => {
-    const corrected = await storeTagChoices(writer, given);
-    const choices = await readTagChoices(writer.reader);
-    const companies = await companiesWithoutLayer(writer.reader, choices);
-    return (
-      corrected + (await replaceInferred(writer, proposedLayers(companies, tagUses(companies, choices))))
-    );
+    const proposals = [...(await layerProposals(writer.reader))];
+    return replaceInferred(writer, new Map(proposals.flatMap(([id, layer]) => (layer ? [[id, layer]] : []))));
   });
 }
 

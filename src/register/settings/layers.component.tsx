@@ -2,8 +2,8 @@ import type { VNode } from 'preact';
 import { may } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { taxonomyPermissions } from '../core/permissions.ts';
+import { completionPath } from '../core/table-selection.rules.ts';
 import { layerWords } from './layers.messages.ts';
-import { layersPath } from './layers.rules.ts';
 
 export function mayFillLayers({ ctx, viewer }: Visit): boolean {
   return !!ctx.territory && may(viewer, taxonomyPermissions, 'taxonomy.keep', ctx.territory.id);
@@ -14,7 +14,7 @@ export function FillLayersLink({ visit }: { visit: Visit }): VNode | null {
   if (!mayFillLayers(visit)) return null;
   return (
     <p class="no-print">
-      <a href={visit.href(layersPath)}>{layerWords.open[visit.lang]}</a>
+      <a href={visit.href(completionPath)}>{layerWords.open[visit.lang]}</a>
     </p>
   );
 }

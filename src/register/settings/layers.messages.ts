@@ -1,42 +1,21 @@
 import { counted } from '#kit/base/grammar.ts';
 
 export const layerWords = {
-  title: { fr: 'Déduire la famille technologique', en: 'Fill in technology groups' },
-  lead: {
-    fr: 'Totem propose la famille des entreprises d’après leurs mots-clés : domaines et colonnes, même privées. La famille devient publique, pas le mot-clé. Une famille saisie ou importée l’emporte toujours.',
-    en: 'Totem proposes companies’ groups from their tags: sectors and columns, private ones included. The group becomes public, not the tag. A group that was typed or imported always prevails.',
-  },
   open: {
-    fr: 'Déduire des mots-clés la famille technologique des entreprises',
-    en: 'Fill in companies’ technology groups from their tags',
+    fr: 'Compléter les entreprises : famille, logo, présentation',
+    en: 'Complete the companies: group, logo, description',
   },
-  proposal: {
-    fr: 'Ce que donnent les choix enregistrés ou proposés',
-    en: 'What the saved or proposed choices give',
+  proposed: {
+    fr: (count: number) =>
+      `Totem propose la famille technologique de ${counted(count, 'fr', 'entreprise')}, d’après les présentations et les mots-clés, même privés. La famille devient publique, pas le mot-clé.`,
+    en: (count: number) =>
+      `Totem proposes the technology group of ${counted(count, 'en', 'company', 'companies')}, from descriptions and tags, private ones included. The group becomes public, not the tag.`,
   },
-  group: { fr: 'Famille', en: 'Group' },
-  companies: { fr: 'Entreprises', en: 'Companies' },
-  examples: { fr: 'Exemples', en: 'Examples' },
-  read: { fr: 'Mots-clés reconnus', en: 'Recognised tags' },
-  readHint: {
-    fr: 'Une entreprise qui a du matériel et du logiciel va dans « Domaines d’application ».',
-    en: 'A company that has both hardware and software goes under “Application areas”.',
+  doubtful: {
+    fr: (count: string) => `Sans indice suffisant : ${count}. Accepter les propositions les retire.`,
+    en: (count: string) => `Without enough evidence: ${count}. Accepting the proposals removes them.`,
   },
-  others: { fr: 'Autres mots-clés fréquents', en: 'Other frequent tags' },
-  use: {
-    fr: (count: number, examples: string) => `${counted(count, 'fr', 'entreprise')} : ${examples}.`,
-    en: (count: number, examples: string) => `${counted(count, 'en', 'company', 'companies')}: ${examples}.`,
-  },
-  onlyHint: {
-    fr: 'Ne compte qu’à défaut d’un mot-clé plus précis.',
-    en: 'Counts only when there is no more precise tag.',
-  },
-  none: { fr: 'Aucune', en: 'None' },
-  noTag: {
-    fr: 'Aucune entreprise sans famille n’a de mot-clé. Donnez-leur un domaine, ou saisissez leur famille dans le tableau.',
-    en: 'No company without a group has a tag. Give them a sector, or enter their group in the table.',
-  },
-  apply: { fr: 'Appliquer aux entreprises', en: 'Apply to companies' },
+  apply: { fr: 'Accepter toutes les familles proposées', en: 'Accept all the proposed groups' },
   inferred: {
     fr: (count: string) => `Familles déjà déduites : ${count}.`,
     en: (count: string) => `Groups filled in so far: ${count}.`,
@@ -46,7 +25,7 @@ export const layerWords = {
 
 export const layerRefusals = {
   NOTHING_TO_CHANGE: {
-    fr: 'Rien à changer : les familles correspondent déjà à ces choix.',
-    en: 'Nothing to change: the groups already match these choices.',
+    fr: 'Rien à changer : les familles correspondent déjà aux propositions.',
+    en: 'Nothing to change: the groups already match the proposals.',
   },
 } as const;

@@ -1,133 +1,92 @@
-// A company's layer, drawn from its tags: its sectors, and the values of the territory's own columns.
-import type { Said } from '#kit/base/i18n.ts';
+// The layer that Totem proposes for a company. A list's tags are often wrong, so a tag counts only if the description agrees with it.
 import type { Layer } from '../core/vocabulary.rules.ts';
 
-export const layersPath = '/territoire/taxonomie/familles';
-
-export interface TagMeaning {
-  readonly layer: Layer;
-  /** It counts only for a company that has no other tag with a layer: a maker of chips may also be tagged « AI ». */
-  readonly isHint: boolean;
+/** Both in plain words. */
+export interface LayerEvidence {
+  /** Its sectors, and the values of the territory's own columns. */
+  readonly tags: readonly string[];
+  readonly description: string;
 }
 
-/** On plain words. */
-const knownTags: readonly (TagMeaning & { readonly pattern: RegExp })[] = [
-  { layer: 'hardware', isHint: false, pattern: /(?:^| )hardware$|^materiel(?: informatique)?$/ },
-  { layer: 'hardware', isHint: false, pattern: /^(?:semi ?conduct(?:or|eur)s?|chips?|puces?|mems)$/ },
-  { layer: 'hardware', isHint: false, pattern: /^(?:consumer |micro ?|nano ?|opto ?)?electroni(?:cs|que)$/ },
-  { layer: 'hardware', isHint: false, pattern: /^(?:photoni(?:cs|que)|roboti(?:cs|que)|robots?|drones?)$/ },
-  {
-    layer: 'hardware',
-    isHint: false,
-    pattern: /^(?:(?:iot )?sensors?|capteurs?|wearables?|batter(?:y|ies?))$/,
-  },
-  { layer: 'hardware', isHint: true, pattern: /^(?:iot(?: .*)?|connected devices?|objets? connectes?)$/ },
-  { layer: 'hardware', isHint: true, pattern: /^(?:manufacturing|energy storage|vehicle production)$/ },
-  {
-    layer: 'software',
-    isHint: false,
-    pattern: /(?:^| )software$|^(?:editeurs? de )?logiciels?\b|\b[sp]aas\b/,
-  },
-  { layer: 'software', isHint: false, pattern: /^(?:mobile apps?|app(?:lication)?s? (?:mobile|web)s?|api)$/ },
-  {
-    layer: 'software',
-    isHint: true,
-    pattern: /^(?:ai|ia|artificial intelligence|intelligence artificielle)$/,
-  },
-  { layer: 'software', isHint: true, pattern: /^(?:ai )?(?:machine|deep) learning$|^big data$|^blockchain$/ },
-  {
-    layer: 'software',
-    isHint: true,
-    pattern: /^(?:cyber ?securit[ye]|cloud(?: .*)?|market ?place(?: .*)?)$/,
-  },
-  {
-    layer: 'software',
-    isHint: true,
-    pattern: /^(?:applications?|android|ios|health platform|(?:fin|ad|legal) ?tech)$/,
-  },
-  { layer: 'domain', isHint: false, pattern: /^(?:medical devices?|dispositifs? medica(?:l|ux)|med ?tech)$/ },
-  {
-    layer: 'domain',
-    isHint: false,
-    pattern: /^(?:biotech(?:nolog(?:y|ies?))?|pharma(?:ceuti(?:cals?|que))?)$/,
-  },
-];
-
-/** The team's corrections, by tag. Null takes a tag's layer away. */
+/** What the team said of a tag. Null takes the tag away. */
 export type TagChoices = ReadonlyMap<string, Layer | null>;
 
-export function meaningOf(tag: string, choices: TagChoices): TagMeaning | null {
-  const chosen = choices.get(tag);
-  if (chosen === null) return null;
-  const known = knownTags.find(({ pattern }) => pattern.test(tag));
-  if (chosen === undefined || chosen === known?.layer) return known ?? null;
-  return { layer: chosen, isHint: false };
+/** Alternatives, separated by spaces. `_` stands for a space, and `*` for the end of a word. */
+function anyOf(words: string): string {
+  return `(?:${words.trim().split(/\s+/).join('|').replaceAll('_', ' ').replaceAll('*', '\\w*')})`;
 }
 
-/** Hardware with software is an application area. Any other disagreement gives no layer. */
-function layerOf(meanings: readonly TagMeaning[]): Layer | null {
-  const sure = meanings.filter((one) => !one.isHint);
-  const found = new Set((sure.length > 0 ? sure : meanings).map((one) => one.layer));
-  if (found.size <= 1) return [...found][0] ?? null;
-  return sure.length > 0 && !found.has('transversal') ? 'domain' : null;
-}
+const tag = (words: string): RegExp => new RegExp(`^${anyOf(words)}$`);
+const word = (words: string): RegExp => new RegExp(`\\b${anyOf(words)}s?\\b`);
 
-export interface TaggedCompany {
-  readonly id: string;
-  readonly name: string;
-  readonly tags: readonly Tag[];
-}
+const tagged = {
+  hardware: tag('hardware materiel semi_?conduct* (micro|nano|opto)?electroni* photoni* capteurs? sensors?'),
+  physical:
+    tag(`manufacturing selling_own_inventory vehicle_production energy_storage roboti* iot.* objets_connectes
+    engineering_and_manufacturing_equipment autonomous_sensor_tech nanotech`),
+  deepTech: tag('deep_?tech'),
+  software: tag('enterprise_software editeurs?_de_logiciels? logiciels?_(d|pour).*'),
+  // An import files « saas » under the sector « Logiciel », and lists put it on anything sold by subscription.
+  online: tag('saas logiciels? software cybersecurit*'),
+  subscription: tag('saas'),
+  medical: tag('medical_devices? dispositifs?_medica* med_?tech biotech* pharma*'),
+  food: tag('innovative_food'),
+  living: tag('health sante food alimentation agri* innovative_food fashion mode_et_beaute wellness_beauty'),
+  trade: tag('market_?place.* b2c'),
+};
 
-export interface Tag {
-  /** In plain words. */
-  readonly key: string;
-  readonly label: Said;
-}
+const said = {
+  software: word('software logiciel progiciel saas erp crm api sdk mlops devops no_code chatbot'),
+  online:
+    word(`platform plateforme tool outil app application_(mobile|web) analytics automat(e|es|ing|ion|ise*) cloud
+    cyber* dashboard`),
+  physical:
+    word(`hardware reactor reacteur batter(y|ie) sensor capteur chip puce semi_?conduct* processor robot* drone
+    (nano|micro)?satellite aircraft avion propulsion motor moteur turbine laser machine(?!_learning) device instrument*
+    equipment equipement material materiau vehicle vehicule electroly[sz]* fuel_cell solar_panel antenna camera`),
+  medical:
+    word(`\\w*therap* drug medicament antibod* anticorps vaccin* implant* cancer* oncolog* disease maladie
+    medical_device dispositifs?_medica* surg(ery|ical) chirurgi* diagnos* patient (pre)?clinical biotech* \\w*pharma*
+    health sante medical cell cellule biolog* protein molecul*`),
+  trade:
+    word(`market_?place place_de_marche e_?shop online_(shop|store) boutique supermarket (fashion|clothing|cosmetics?)_brand
+    marque_de bank banque insurer agency agence consulting conseil`),
+};
 
-export interface TagUse extends Tag {
-  readonly meaning: TagMeaning | null;
-  /** It has a layer, or the team took its layer away. */
-  readonly isRead: boolean;
-  readonly companies: number;
-  readonly examples: readonly string[];
-}
-
-const examplesMax = 3;
-const readTagsMax = 150;
-const otherTagsMax = 40;
-
-/** The tags that the page lists, the most used first: those that are read, then some others. */
-export function tagUses(companies: readonly TaggedCompany[], choices: TagChoices): TagUse[] {
-  const uses = new Map<string, Tag & { companies: number; examples: string[] }>();
-  for (const { name, tags } of companies)
-    for (const tag of tags) {
-      const use = uses.get(tag.key) ?? { ...tag, companies: 0, examples: [] };
-      uses.set(tag.key, use);
-      use.companies += 1;
-      if (use.examples.length < examplesMax) use.examples.push(name);
-    }
-  const all = [...uses.values()]
-    .sort((a, b) => b.companies - a.companies || a.key.localeCompare(b.key))
-    .map((use) => {
-      const meaning = meaningOf(use.key, choices);
-      return { ...use, meaning, isRead: meaning !== null || choices.has(use.key) };
-    });
-  return [
-    ...all.filter((one) => one.isRead).slice(0, readTagsMax),
-    ...all.filter((one) => !one.isRead).slice(0, otherTagsMax),
-  ];
-}
-
-/** By company id. A tag that the page does not list gives nothing. */
-export function proposedLayers(
-  companies: readonly TaggedCompany[],
-  uses: readonly TagUse[],
-): Map<string, Layer> {
-  const meanings = new Map(uses.map(({ key, meaning }) => [key, meaning]));
-  const proposed = new Map<string, Layer>();
-  for (const { id, tags } of companies) {
-    const layer = layerOf(tags.flatMap(({ key }) => meanings.get(key) ?? []));
-    if (layer !== null) proposed.set(id, layer);
-  }
-  return proposed;
+/** Null without good evidence, and where the evidence points two ways. */
+export function proposedLayer({ tags: all, description }: LayerEvidence, choices: TagChoices): Layer | null {
+  const chosen = new Set(all.flatMap((one) => choices.get(one) ?? []));
+  if (chosen.size > 0) return chosen.size === 1 ? ([...chosen][0] ?? null) : null;
+  const tags = all.filter((one) => !choices.has(one));
+  const has = (kind: keyof typeof tagged): boolean => tags.some((one) => tagged[kind].test(one));
+  const says = (kind: keyof typeof said): boolean => said[kind].test(description);
+  const isSilent = description === '';
+  const isDigital = says('software') || says('online');
+  const isMade = has('hardware') || has('physical');
+  const found: Readonly<Record<Exclude<Layer, 'transversal'>, boolean>> = {
+    hardware:
+      (says('physical')
+        ? isMade || has('deepTech')
+        : has('hardware') && !has('software') && !has('online')) &&
+      !(isDigital || says('medical') || says('trade') || has('medical') || has('living')),
+    software:
+      (says('software') ||
+        (has('software') && has('subscription')) ||
+        (isSilent && (has('software') || (has('online') && !has('subscription')))) ||
+        (says('online') && (has('software') || has('online')) && !has('trade'))) &&
+      !(
+        says('physical') ||
+        says('trade') ||
+        has('hardware') ||
+        has('medical') ||
+        (isMade && !says('software'))
+      ),
+    domain:
+      !isDigital &&
+      (has('medical')
+        ? says('medical') || says('physical') || isSilent
+        : (has('trade') && says('trade')) || (has('food') && isMade && !says('physical'))),
+  };
+  const layers = (['hardware', 'software', 'domain'] as const).filter((layer) => found[layer]);
+  return layers.length === 1 ? (layers[0] ?? null) : null;
 }

@@ -8,17 +8,18 @@ import { answerSurvey, createSurvey, downloadLinks } from '../../../test/harness
 import { rowsOf, save } from '../../../test/harness/table-steps.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
+import { completionWords } from '../completion/messages.ts';
+import { completionPath } from '../core/table-selection.rules.ts';
 import { answerWords } from '../survey/messages.ts';
 import { lastConfirmed } from '../updates/review.queries.ts';
 import { layerWords } from './layers.messages.ts';
-import { layersPath } from './layers.rules.ts';
 
 const list = [
-  'Nom;Type;Ville;Secteur;Modèle',
-  'Alvea;Start-up;Grenoble;IA;hardware',
-  'Borel;Start-up;Grenoble;Santé;saas',
-  'Cirra;Start-up;Grenoble;Robotique;saas',
-  'Dunea;Start-up;Grenoble;Énergie;commission',
+  'Nom;Type;Ville;Secteur;Modèle;Description',
+  'Alvea;Start-up;Grenoble;IA;hardware;Des puces pour les calculs',
+  'Borel;Start-up;Grenoble;Santé;saas;Un logiciel pour les cabinets',
+  'Cirra;Start-up;Grenoble;Santé;biotech;Un vaccin contre la grippe',
+  'Dunea;Start-up;Grenoble;Énergie;saas;Des réacteurs nucléaires',
 ];
 
 async function shownLayers(world: World): Promise<Record<string, unknown>> {
@@ -26,33 +27,41 @@ async function shownLayers(world: World): Promise<Record<string, unknown>> {
   return Object.fromEntries(rows.filter((row) => row['layer']).map((row) => [row['slug'], row['layer']]));
 }
 
-async function apply(lead: Visitor, changes: Record<string, string> = {}): Promise<void> {
-  assert.equal(
-    (await saveForm(lead, layersPath, changes, layerWords.apply.fr)).withStatus(200).path,
-    '/acteurs/paysage',
-  );
+async function apply(lead: Visitor): Promise<void> {
+  (await saveForm(lead, completionPath, {}, layerWords.apply.fr)).withStatus(200);
 }
 
-onPeople('layers are proposed from tags, corrected, overridden by hand and removed', async (world) => {
+onPeople('proposed layers are accepted at once, overridden by hand and removed', async (world) => {
   const lead = await leadInGrenoble(world);
   await importLines(lead, list);
   const page = await lead.follow(await lead.get('/acteurs/paysage'), layerWords.open);
-  assert.equal(page.rows(layerWords.proposal).length, 4);
-  assert.ok(!(await world.visitor().get('/acteurs/paysage')).body.includes(layersPath));
+  assert.ok(!(await world.visitor().get('/acteurs/paysage')).body.includes(completionPath));
   assert.deepEqual(await shownLayers(world), {});
-  await apply(lead);
+  (await lead.send(page.form(layerWords.apply), {})).lacks(layerWords.apply);
   assert.deepEqual(await shownLayers(world), { alvea: 'hardware', borel: 'software', cirra: 'domain' });
-  assert.equal((await saveForm(lead, layersPath, {}, layerWords.apply.fr)).status, 422);
+  assert.equal((await lead.post(`${completionPath}/familles`, {})).status, 422);
 
   const [alvea, borel] = await rowsOf(lead, 'colonne=layer');
   await save(lead, [alvea, { layer: 'Transversal' }], [borel, { layer: '' }]);
-  await apply(lead, { 'tag-saas': 'none', 'tag-energie': 'domain' });
-  assert.deepEqual(await shownLayers(world), { alvea: 'transversal', cirra: 'hardware', dunea: 'domain' });
-
-  (await lead.send((await lead.get(layersPath)).form(layerWords.withdraw), {})).withStatus(200);
+  (await lead.send((await lead.get(completionPath)).form(layerWords.withdraw), {})).withStatus(200);
   assert.deepEqual(await shownLayers(world), { alvea: 'transversal' });
   await apply(lead);
-  assert.deepEqual(await shownLayers(world), { alvea: 'transversal', cirra: 'hardware', dunea: 'domain' });
+  assert.deepEqual(await shownLayers(world), { alvea: 'transversal', cirra: 'domain' });
+});
+
+onPeople('the grid saves the layers that it shows, as corrected, with a text and figures', async (world) => {
+  const lead = await leadInGrenoble(world);
+  await importLines(lead, list);
+  const saved = await lead.send((await lead.get(completionPath)).form(completionWords.save), {
+    'layer-cirra': '',
+    'layer-dunea': 'hardware',
+    'summary_en-dunea': 'Nuclear reactors',
+    'raised_2025-dunea': '2 000 000',
+  });
+  assert.deepEqual(await shownLayers(world), { alvea: 'hardware', borel: 'software', dunea: 'hardware' });
+  const names = saved.root.querySelectorAll('.form-grid tbody th a').map((link) => link.text);
+  assert.deepEqual(names, ['Dunea', 'Alvea', 'Borel', 'Cirra']);
+  (await world.visitor().get('/en/acteurs/dunea')).shows('Nuclear reactors');
 });
 
 onPeople('an inferred layer confirms no profile, and lets its import be undone', async (world) => {
@@ -65,7 +74,7 @@ onPeople('an inferred layer confirms no profile, and lets its import be undone',
   assert.equal(await lastConfirmed(world.ctx, 'alvea'), confirmed);
   await undo(later, imported);
   assert.deepEqual(await storedRows(world, 'register.actor', { state: 'listed' }), []);
-  assert.equal((await later.get(layersPath)).root.querySelector('form[action$="/retrait"]'), null);
+  assert.equal((await later.get(completionPath)).root.querySelector('form[action$="/retrait"]'), null);
 });
 
 onPeople('an imported layer prevails over an inferred one, also from a merged profile', async (world) => {

@@ -5,7 +5,6 @@ import { registerPermissions, taxonomyPermissions } from '../core/permissions.ts
 import { addressesForm } from './addresses.page.tsx';
 import { contoursForm } from './contours.page.tsx';
 import { descriptionForm } from './description.page.ts';
-import { layersForm, layerWithdrawal } from './layers.page.tsx';
 import { mapSettingsForm } from './map.page.tsx';
 import { perimeterForm, showPerimeter } from './perimeter.page.tsx';
 import { moveForm, restoreForm } from './sector-list.page.tsx';
@@ -36,8 +35,6 @@ export const settingsRoutes: readonly Route[] = [
       translations: translationsForm.postOn(showTaxonomy),
     }),
   ),
-  ...form('/territoire/taxonomie/familles', keepTaxonomy, layersForm),
-  at('POST', '/territoire/taxonomie/familles/retrait', keepTaxonomy, layerWithdrawal.postOn(layersForm.show)),
   ...form('/territoire/taxonomie/types/nouveau', keepTaxonomy, newKindForm),
   ...form('/territoire/taxonomie/:id', keepTaxonomy, termForm),
   at(

@@ -182,6 +182,8 @@ export const sectionNames = {
   totals: { fr: 'Chiffres clés', en: 'Key figures' },
   champions: { fr: 'Champions', en: 'Champions' },
   map: { fr: 'Carte', en: 'Map' },
+  landscape: { fr: 'Paysage des organisations', en: 'Landscape of organisations' },
+  links: { fr: 'Liens entre organisations', en: 'Links between organisations' },
   rounds: { fr: 'Dernières levées de fonds', en: 'Latest funding rounds' },
   events: { fr: 'Prochains événements', en: 'Upcoming events' },
   partners: { fr: 'Logos des partenaires', en: 'Partners’ logos' },

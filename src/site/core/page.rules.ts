@@ -37,6 +37,8 @@ const highlightKinds = [
   'totals',
   'champions',
   'map',
+  'landscape',
+  'links',
   'rounds',
   'events',
   'posts',

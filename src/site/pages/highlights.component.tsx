@@ -6,7 +6,7 @@ import { hasArea } from '#kit/context/areas.ts';
 import { formatMonthOfDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { comingMissions } from '#outreach/parts.tsx';
-import { headlineFigures, LargeFigures, mapOverview } from '#register/parts.tsx';
+import { headlineFigures, LargeFigures, mapOverview, pictureSection } from '#register/parts.tsx';
 import type { HighlightKind, Section } from '../core/page.rules.ts';
 import { hrefOf, langOf, PageText, TextLink } from '../core/text.component.tsx';
 import { PostList } from '../posts/list.component.tsx';
@@ -37,6 +37,13 @@ const map: Draw = async (visit) => {
   const body = visit.site.emptyPaths?.includes('/acteurs') ? null : await mapOverview(visit);
   return body && { title: w.map, body, more: { path: '/acteurs/carte', label: w.openMap } };
 };
+
+function picture(id: 'landscape' | 'links', path: string): Draw {
+  return async (visit) => {
+    const shown = visit.site.emptyPaths?.includes('/acteurs') ? null : await pictureSection(visit, id);
+    return shown && { ...shown, more: { path, label: highlightWords.explore[visit.lang] } };
+  };
+}
 
 const events: Draw = async (visit) => {
   const { lang } = visit;
@@ -116,6 +123,8 @@ const highlights: Readonly<Record<HighlightKind, Draw>> = {
   totals,
   champions,
   map,
+  landscape: picture('landscape', '/acteurs/paysage'),
+  links: picture('links', '/acteurs/graphe'),
   rounds,
   events,
   posts,

@@ -9,6 +9,7 @@ export const highlightWords = {
   listed: { fr: 'Quelques entreprises', en: 'Some of our companies' },
   directory: { fr: 'Tout l’annuaire', en: 'Full directory' },
   map: { fr: 'Sur la carte', en: 'On the map' },
+  explore: { fr: 'Explorer et télécharger', en: 'Explore and download' },
   openMap: { fr: 'Ouvrir la carte', en: 'Open the map' },
   rounds: { fr: 'Dernières levées de fonds', en: 'Latest funding rounds' },
   events: { fr: 'Prochains événements', en: 'Upcoming events' },

@@ -81,6 +81,8 @@ export const kindLooks: Readonly<Record<SectionKind, KindLook<KindIcon>>> = {
   totals: look('data', 'figures', 'chart'),
   champions: look('data', 'cards', 'trophy'),
   map: look('data', 'map', 'globe'),
+  landscape: look('data', 'rows', 'layout'),
+  links: look('data', 'logos', 'handshake'),
   posts: look('data', 'cards', 'megaphone'),
   events: look('data', 'rows', 'calendar'),
   rounds: look('data', 'rows', 'euro'),

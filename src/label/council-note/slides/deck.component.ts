@@ -55,7 +55,7 @@ export async function noteSlides(
       ...projectSlides(note.project),
       ...figureSlides(blocks),
       ...barSlides(await findBlock(ctx, candidature, [], 'map'), colour),
-      ...barSlides(await findBlock(ctx, candidature, [], 'landscape'), colour),
+      ...barSlides(await findBlock(ctx, candidature, [], 'landscape-slide'), colour),
       ...championSlides(facts.champions),
       ...supporterSlides(facts.supporters),
       ...requestSlides(requestBlocks(note)),

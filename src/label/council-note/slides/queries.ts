@@ -1,7 +1,7 @@
 import { findCohort, listCohorts } from '#champions/public.ts';
 import type { NamesToShow } from '#council/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { formerNames } from '#register/public.ts';
+import { formerNames, listedRows } from '#register/public.ts';
 import { directoryReader } from '../../dossier/figures/counts.queries.ts';
 import { readSupporters } from '../../letters/supporters/queries.ts';
 
@@ -25,7 +25,9 @@ async function publicChampions(reader: Ctx, candidatureId: string): Promise<stri
 export async function publicSlideNames(ctx: Ctx, subject: string): Promise<NamesToShow> {
   const id = subject.replace('label/candidature/', '');
   const { named } = await readSupporters(ctx, id);
+  const directory = await directoryReader(ctx, id);
   return {
+    slugs: directory ? (await listedRows({ ...directory, seesTeamOnly: false })).map((row) => row.slug) : [],
     names: named.flatMap(({ letters }) => letters.map((letter) => letter.structureName)),
     profiles: await publicChampions(ctx, id),
   };

@@ -62,7 +62,7 @@ export function figureSlides(note: readonly PdfBlock[]): Slide[] {
   }));
 }
 
-/** The directory's towns with their map, or its sectors. */
+/** The directory's towns with their map, or its landscape. */
 export function barSlides(block: AnswerBlock | null, colour: string | null): Slide[] {
   if (!block || (!block.svg && block.fr.items.length < 2)) return [];
   const { title, items } = block.fr;

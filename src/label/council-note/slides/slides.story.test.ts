@@ -142,4 +142,5 @@ story('slides drop the card of a champion that is hidden after they were sent', 
     [hidden, other].map((name) => pdfText(file).includes(name)),
     [false, true],
   );
+  assert.match(pdfText(file), /du matériel aux usages.*Aledia/s);
 });
