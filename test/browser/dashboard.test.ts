@@ -45,6 +45,7 @@ test('without scripts, the perimeter and the year are changed, and a number open
   const context = await browser.newContext({ javaScriptEnabled: false });
   const page = await context.newPage();
   await page.goto(`${app.url}/acteurs/tableau`);
+  await page.locator('.view-head summary').click();
   await page.locator('#perimetre').selectOption('epci-200040715');
   await page.locator('#annee').selectOption('2018');
   await page.getByRole('button', { name: 'Afficher' }).click();

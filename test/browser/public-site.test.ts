@@ -19,14 +19,29 @@ test('on a phone the header is one line, companies come early, and filters open 
   assert.ok(((await page.locator('.site-header-bar').boundingBox())?.height ?? 99) <= 56);
   const boxes = await Promise.all((await page.locator('.actor-card').all()).map((one) => one.boundingBox()));
   assert.ok((boxes[0]?.y ?? 999) <= 380, `the first company starts at ${boxes[0]?.y}`);
-  assert.equal(new Set(boxes.map((box) => Math.round(box?.height ?? 0))).size, 1);
-  await page.getByRole('button', { name: 'Filters' }).click();
+  assert.ok(boxes.every((box) => box && box.height <= 140));
+  await page.locator('.filter-bar summary', { hasText: /^Type$/ }).click();
   await page.getByLabel(/^Investor/).check();
   await page.getByRole('button', { name: 'Filter', exact: true }).click();
   await page.waitForURL(/kind=investor/);
   await page.locator('.sort-menu summary').click();
   await page.getByRole('link', { name: 'town', exact: true }).click();
   await page.waitForURL(/kind=investor&sort=commune/);
+  await page.close();
+});
+
+test('on a wide screen the header is one row, and a row of the list and its town mark each other', async () => {
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+  await page.goto(`${app.url}/acteurs`);
+  assert.ok(((await page.locator('.site-header-bar').boundingBox())?.height ?? 99) <= 64);
+  await page.locator('.actor-card h3 a').first().focus();
+  await page.locator('.map-card', { hasText: 'Lumivane' }).waitFor();
+  assert.deepEqual(await axeViolations(page), []);
+  const town = page.locator('.map-pane a[data-towns~="38185"]');
+  await town.focus();
+  assert.ok((await page.locator('.actor-card[data-pointed]').count()) > 1);
+  await town.press('Enter');
+  await page.waitForURL(/commune=38185/);
   await page.close();
 });
 
@@ -101,9 +116,13 @@ for (const host of ['any site', 'WordPress'])
 
 test('the open menu and the open filters pass axe', async () => {
   const page = await browser.newPage({ viewport: phone, colorScheme: 'dark' });
-  for (const name of ['Menu', 'Filtres']) {
+  for (const button of [
+    '.menu-button',
+    '.filter-bar summary >> nth=0',
+    '.filter-bar .menu:last-child > summary',
+  ]) {
     await page.goto(`${app.url}/acteurs`);
-    await page.getByRole('button', { name }).click();
+    await page.locator(button).click();
     assert.deepEqual(await axeViolations(page), []);
   }
   await page.close();

@@ -237,7 +237,7 @@ test('the team keeps a view from the page it looks at, on a phone too', async ()
   const mandate = exampleId('mandate/territory-lead');
   await context.request.post(`${app.url}/entrer-comme`, { form: { mandate }, headers: { origin: app.url } });
   const page = await context.newPage();
-  await page.goto(`${app.url}/acteurs/chronologie?kind=startup`);
+  await page.goto(`${app.url}/acteurs/tableau?kind=startup`);
   await page.getByRole('link', { name: 'Enregistrer cette vue' }).click();
   await page.getByLabel('Nom en français').waitFor();
   await lookedAt(page, '/vues/nouvelle');

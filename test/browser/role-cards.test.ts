@@ -322,7 +322,7 @@ test('a French page offers English to an English browser, until its reader choos
   await offer.click();
   await english.page.waitForURL(/\/en\/acteurs\?kind=startup$/);
   await english.page.locator('.lang-switch [hreflang=fr]:not([aria-current])').click();
-  await english.page.locator('.lang-switch [hreflang=fr][aria-current]').waitFor();
+  await english.page.locator('.lang-switch [hreflang=fr][aria-current]').waitFor({ state: 'attached' });
   await offer.waitFor({ state: 'detached' });
   const french = await street.passerBy();
   await french.opens('/');

@@ -149,7 +149,6 @@ test('the browser’s refusal of a half-typed date is said', async () => {
 });
 
 test('at 400 % the directory’s introduction is whole, and forced colours mark one tab', async () => {
-  // An empty directory has no row of views.
   const lead = await asLead('/mon-espace');
   await lead.request.post('/acteurs/nouveau', {
     form: { name: 'Algolab', kind: 'startup', commune: 'Sète' },
@@ -160,9 +159,9 @@ test('at 400 % the directory’s introduction is whole, and forced colours mark 
   assert.ok(await page.locator('.lead').evaluate((lead) => lead.scrollHeight <= lead.clientHeight + 1));
   const lineOf = (tab: string): Promise<string> =>
     page
-      .locator(`.view-tabs ${tab}`)
+      .locator(`.view-switch ${tab}`)
       .first()
-      .evaluate((one) => getComputedStyle(one).borderBlockEndColor);
+      .evaluate((one) => getComputedStyle(one).borderBlockEndWidth);
   assert.notEqual(await lineOf('[aria-current]'), await lineOf('a:not([aria-current])'));
   await page.close();
 });

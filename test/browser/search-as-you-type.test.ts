@@ -90,7 +90,7 @@ test('what is proposed is read aloud, with its number, in the language of the pa
     const page = await opened(path);
     await boxOf(page).focus();
     await typed(page, 'minalo');
-    assert.match((await page.locator('.search-box [role=status]').textContent()) ?? '', said);
+    assert.match((await page.locator('.filter-bar [role=status]').textContent()) ?? '', said);
     const name = await optionsOf(page).first().textContent();
     assert.match(name ?? '', path === '/acteurs' ? /Pôle ou cluster, Grenoble/ : /Cluster, Grenoble/);
     await page.context().close();

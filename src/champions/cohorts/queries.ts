@@ -97,13 +97,16 @@ export function cohortsOfActors(ctx: Reader, slugs: readonly string[]): Promise<
 }
 
 export const latestCohortTitles: FindCohorts = async (ctx, slugs) => {
-  if (slugs.length === 0 || !hasArea(ctx, 'champions')) return new Map();
+  if (slugs?.length === 0 || !hasArea(ctx, 'champions')) return new Map();
+  const asked = slugs
+    ? sql`kept.slug = any(${textList(slugs)})`
+    : sql`kept.territory_id = ${ctx.territory?.id ?? null}`;
   const { rows } = await sql<{ slug: string; title: Said }>`
     select distinct on (kept.slug) kept.slug, c.title
     from ${currentMembers} as m join champions.cohort as c on c.id = m.cohort_id
     join champions.rule_version as v using (rule_set_id, version)
     join register.actor as a on a.id = m.actor_id join register.actor as kept on kept.id = coalesce(a.survivor_id, a.id)
-    where kept.slug = any(${textList(slugs)}) and (a.survivor_id is null or register.holder(a.id) = kept.id)
+    where ${asked} and (a.survivor_id is null or register.holder(a.id) = kept.id)
       and not exists (select from champions.cohort_withdrawal where cohort_id = c.id)
     order by kept.slug, v.content ->> 'asOf' desc, c.published_at desc`.execute(ctx.db);
   return new Map(rows.map((row) => [row.slug, row.title]));

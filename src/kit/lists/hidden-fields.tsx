@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 
-export function HiddenFields({ parameters }: { parameters: readonly [string, string][] }): VNode {
+export function HiddenFields({ parameters }: { parameters: readonly (readonly [string, string])[] }): VNode {
   return (
     <>
       {parameters.map(([name, value]) => (

@@ -62,8 +62,8 @@ export interface PageOptions {
    * nothing around, and its links open elsewhere, since our pages let nobody frame them.
    */
   readonly frame?: 'site' | 'hall' | 'lent';
-  /** What the main column looks like: a page, one whose heading is a banner, the home's full width, the narrow desk of a member's phone, or a company's one column. */
-  readonly layout?: 'page' | 'banner page' | 'home' | 'desk page' | 'company page';
+  /** What the main column looks like: a page, one whose heading is a banner, the home's full width, the narrow desk of a member's phone, a company's one column, or the directory's whole window. */
+  readonly layout?: 'page' | 'banner page' | 'home' | 'desk page' | 'company page' | 'explorer page';
   readonly feed?: string;
   /** The browser loads the page again after so many seconds, without scripts too. The page must offer a way to stop that. */
   readonly reloadSeconds?: number | undefined;

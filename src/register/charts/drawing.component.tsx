@@ -20,10 +20,11 @@ export interface Drawing {
   readonly notices: readonly string[];
   /** What only this picture asks, to be kept in its addresses. */
   readonly extra: Extra;
+  /** A form that changes the drawing, shown under it. */
   readonly controls: ComponentChildren;
   /** Buttons and short notes beside the title. */
   readonly tools?: ComponentChildren;
-  /** Pages show it first, before the filters. */
+  /** Pages show it above the drawing. */
   readonly answer?: ComponentChildren;
   /** Pages and frames show it in place of the sketch, its legend and its facts. */
   readonly body?: VNode;

@@ -4,12 +4,9 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { EmbedCode } from '#kit/ui/embed-code.tsx';
-import { Menu } from '#kit/ui/menu.tsx';
-import { codesOf } from '../core/vocabulary.rules.ts';
-import { type ActorFilters, addressOf } from '../model/filters.rules.ts';
-import { addressWith, type Drawn, framePath, type Picture, picturePaths } from '../model/pictures.rules.ts';
+import type { ActorFilters } from '../model/filters.rules.ts';
+import { addressWith, type Drawn, framePath, picturePaths } from '../model/pictures.rules.ts';
 import type { Drawing } from './drawing.component.tsx';
-import { type FilledViews, filledViews } from './empty-views.queries.ts';
 import { lookingWords } from './messages.ts';
 
 /** The drawing, its key, what must be known to read it: the same in a page and in a frame. */
@@ -34,19 +31,27 @@ export function PictureBody({ visit, drawing }: { visit: Visit; drawing: Drawing
           {drawing.legend}
         </>
       )}
-      {drawing.facts.map((sentence) => (
+      <PictureNotes drawing={drawing} />
+    </div>
+  );
+}
+
+export function PictureNotes({ drawing: { facts, second } }: { drawing: Drawing }): VNode {
+  return (
+    <>
+      {facts.map((sentence) => (
         <p key={sentence}>{sentence}</p>
       ))}
-      {drawing.second && (
+      {second && (
         <>
-          <h2>{drawing.second.title}</h2>
+          <h2>{second.title}</h2>
           <div class="picture-frame">
-            {drawing.second.sketch.node}
-            {drawing.second.sketch.narrow}
+            {second.sketch.node}
+            {second.sketch.narrow}
           </div>
         </>
       )}
-    </div>
+    </>
   );
 }
 
@@ -117,55 +122,4 @@ export function creditLines(visit: Visit, at: Date | null, credits: readonly str
   const w = inLang(lookingWords, visit.lang);
   const licence = at === null ? w.undatedLicence : w.licence(formatPartialDate(civilDay(at), visit.lang));
   return [licence, ...credits.map((line) => `${line}.`)];
-}
-
-/** The other ways of looking at the same actors: each link keeps the filters. */
-function viewLinks(visit: Visit, filters: ActorFilters, current: Picture, filled: FilledViews = {}): VNode[] {
-  const w = inLang(lookingWords, visit.lang);
-  return [
-    ...codesOf(picturePaths).map((picture) => (
-      <a
-        key={picture}
-        href={visit.href(addressOf(picturePaths[picture], { filters }))}
-        aria-current={picture === current ? 'page' : undefined}
-      >
-        {w[picture]}
-      </a>
-    )),
-    <a key="saved" href={visit.href('/vues')}>
-      {w.savedViews}
-    </a>,
-  ].filter(({ key }) => key === current || filled[key as keyof FilledViews] !== false);
-}
-
-/** The workspace already draws a row of tabs above the page. */
-function hasSectionTabs({ site: { menu } }: Visit): boolean {
-  return !!menu && menu.tabs.length + menu.rareTabs.length > 1;
-}
-
-/** The views as one of the page's actions, where `viewTabs` draws nothing. */
-export function viewMenu(visit: Visit, filters: ActorFilters, current: Picture): VNode | null {
-  if (!hasSectionTabs(visit)) return null;
-  return (
-    <Menu id="view-menu" icon="down" label={lookingWords.tabs[visit.lang]}>
-      {viewLinks(visit, filters, current)}
-    </Menu>
-  );
-}
-
-/** The row of views, without those that have nothing to show. */
-export async function viewTabs(visit: Visit, filters: ActorFilters, current: Picture): Promise<VNode | null> {
-  if (hasSectionTabs(visit)) return null;
-  const filled = visit.site.menu ? {} : await filledViews(visit.ctx);
-  const links = viewLinks(visit, filters, current, filled);
-  if (links.length < 2) return null;
-  return (
-    <nav aria-label={lookingWords.tabs[visit.lang]}>
-      <ul class="view-tabs" data-one-line>
-        {links.map((link) => (
-          <li key={link.key}>{link}</li>
-        ))}
-      </ul>
-    </nav>
-  );
 }

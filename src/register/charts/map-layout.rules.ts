@@ -33,6 +33,18 @@ const formats = {
     growth: 16,
     shift: 21,
   },
+  pane: {
+    width: 760,
+    heightMin: 700,
+    heightMax: 700,
+    side: 0,
+    foot: 0,
+    margin: 36,
+    locator: 84,
+    townsMax: 24,
+    growth: 16,
+    shift: 21,
+  },
   narrow: {
     width: 288,
     heightMin: 240,
@@ -156,6 +168,8 @@ function backdropOf(view: MapView, format: MapFormat): Backdrop {
   const bounds = boundsOf([frame.placeAt([-4, -4]), frame.placeAt([width + 4, height + 4])]);
   const perPixel = kilometresBetween(frame.placeAt([0, height / 2]), frame.placeAt([1, height / 2]));
   const { departments, islands, abroad } = outlinesOf(view.area);
+  // The pane has the window's shape, so its ground goes on past the picture.
+  const ground = format === 'pane' ? padded(bounds, 500 * perPixel) : bounds;
   const seen = departments
     .map(({ name, rings }) => ({ name, rings: ringsWithin(rings, bounds) }))
     .filter(({ rings }) => rings.length > 0);
@@ -163,8 +177,8 @@ function backdropOf(view: MapView, format: MapFormat): Backdrop {
   const locator = locatorOf(view, size.locator);
   return {
     ...{ width, height, frame, bounds, seam },
-    abroad: areasOf(ringsWithin(abroad, padded(bounds, 5)), frame),
-    land: areasOf([...seen.flatMap(({ rings }) => rings), ...ringsWithin(islands, bounds)], frame),
+    abroad: areasOf(ringsWithin(abroad, padded(ground, 5)), frame),
+    land: areasOf(ringsWithin([...departments.flatMap(({ rings }) => rings), ...islands], ground), frame),
     extent: view.extent.map((ring) => `${lineOf(ring.map(frame.at))}Z`).join(''),
     ...contoursOf(view, frame),
     towns: townsWithin(bounds),

@@ -53,9 +53,9 @@ export function viewTitle({ name }: MapView, lang: Lang): string {
 }
 
 /** The map as a drawing, once for a desk and once for a phone. */
-export function mapSketch(props: SketchProps): Sketch | null {
+export function mapSketch(props: SketchProps, format: MapFormat = 'wide'): Sketch | null {
   if (props.map.views.length === 0) return null;
-  return { ...sketchIn('wide', props), narrow: sketchIn('narrow', props).node };
+  return { ...sketchIn(format, props), narrow: sketchIn('narrow', props).node };
 }
 
 function sketchIn(format: MapFormat, props: SketchProps): Sketch {
@@ -90,9 +90,11 @@ function sketchIn(format: MapFormat, props: SketchProps): Sketch {
                   <LocatorMap locator={layout.locator} x={layout.locator.x} y={layout.locator.y} />
                 )}
               </svg>
-              <text class="p-head p-halo" x="10" y="21">
-                {viewTitle(view, lang)}
-              </text>
+              {format !== 'pane' && (
+                <text class="p-head p-halo" x="10" y="21">
+                  {viewTitle(view, lang)}
+                </text>
+              )}
               {layout.discs.map((disc) => (
                 <DiscLink key={disc.codes[0]} disc={disc} {...props} />
               ))}
@@ -198,7 +200,7 @@ function DiscLink({ disc, filters, lang, href }: SketchProps & { disc: Disc }): 
       ? `${href(addressOf('/acteurs/carte', { filters }))}#communes`
       : href(addressOf('/acteurs', { filters: { ...filters, commune: codes } }));
   return (
-    <a href={address} aria-label={said}>
+    <a href={address} aria-label={said} data-towns={codes.join(' ')}>
       <title>{said}</title>
       <circle class="p-symbol" cx={x} cy={y} r={radius} />
       <text class="p-symbol-text" x={x} y={tenth(y + 4.5)}>

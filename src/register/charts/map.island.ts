@@ -257,6 +257,7 @@ function planDiscs({ map, box, data }: Shown): MarkPlan[] {
     const make = (): HTMLElement => {
       const element = codes.length > 1 ? groupMark(centres, box) : townMark(codes[0] ?? '', box);
       const sentence = box.dataset[codes.length > 1 ? 'cluster' : 'mark'] ?? '';
+      element.dataset['towns'] = codes.join(' ');
       element.style.setProperty('--mark-size', `${2 * radius + 1}px`);
       return marked(element, count, markNames(sentence, { name, count, towns: codes.length }));
     };

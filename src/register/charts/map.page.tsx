@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
@@ -15,25 +16,32 @@ import { mainland, outlinesCredit } from '../places/outlines.rules.ts';
 import { readLooking } from '../search/filters.queries.ts';
 import { abroadSketch, countAbroad, isMostlyAbroad } from './abroad.component.tsx';
 import { abroadWords } from './abroad.messages.ts';
-import { type Drawing, type Href, PictureKey, type Sign } from './drawing.component.tsx';
+import { type Drawing, type Href, PictureKey, type Sign, type Sketch } from './drawing.component.tsx';
 import { LiveMap } from './live-map.component.tsx';
 import { mapSketch, paint, shownViews } from './map.component.tsx';
 import { type CommuneMap, communeMap } from './map.queries.ts';
 import { layersOf } from './map-layers.rules.ts';
 import { MapTables } from './map-tables.component.tsx';
-import { foldedViews, viewsInOrder } from './map-views.component.tsx';
+import { foldedViews, viewPicture, viewsInOrder } from './map-views.component.tsx';
 import { lookingWords, mapWords } from './messages.ts';
 import { onlineBasemap } from './tile-policy.page.ts';
 
+export interface MapDrawing extends Drawing {
+  /** What stands beside the list: the first view where some of the actors are. */
+  readonly pane: Sketch | null;
+  /** The other views, each folded under its name. */
+  readonly others: readonly VNode[];
+}
+
 /** The actors asked for, on a map: drawing, live map, tables. */
-export async function drawMap(visit: Visit, filters: ActorFilters, href: Href): Promise<Drawing> {
+export async function drawMap(visit: Visit, filters: ActorFilters, href: Href): Promise<MapDrawing> {
   const { lang } = visit;
   const w = inLang(mapWords, lang);
   const map = await communeMap(visit.ctx, filters);
-  const france = mapSketch({ map, filters, lang, href });
+  const props = { map, filters, lang, href };
   const world = abroadSketch(map, lang);
   const isWorldFirst = world !== null && isMostlyAbroad(map);
-  const [sketch, second] = isWorldFirst ? [world, map.total > map.unplaced ? france : null] : [france, world];
+  const isDrawn = isWorldFirst || map.views.length > 0;
   const views = viewsInOrder(map, await communeMap(visit.ctx, everyActor));
   const basemap = visit.site.basemap ?? (await onlineBasemap(visit));
   const geojson = addressWith('/acteurs/carte.geojson', filters);
@@ -48,14 +56,27 @@ export async function drawMap(visit: Visit, filters: ActorFilters, href: Href): 
           <a href={visit.href('/territoire/carte')}>{w.improve}</a>
         </p>
       ),
-    sketch,
-    folded: isWorldFirst ? null : foldedViews(views, { map, filters, lang, href }),
-    second: second && {
-      title: isWorldFirst ? abroadWords.inFrance[lang] : abroadWords.abroad[lang],
-      sketch: second,
+    // A page reads some of these, and a file others.
+    get sketch() {
+      return isWorldFirst ? world : mapSketch(props);
+    },
+    get folded() {
+      return isWorldFirst ? null : foldedViews(views, props);
+    },
+    get pane() {
+      return isWorldFirst
+        ? world
+        : mapSketch({ ...props, map: { ...map, views: views.slice(0, 1) } }, 'pane');
+    },
+    get others() {
+      return isWorldFirst ? [] : views.slice(1).map((view) => viewPicture(view, props, true));
+    },
+    get second() {
+      const sketch = isWorldFirst ? map.total > map.unplaced && mapSketch(props) : world;
+      return sketch ? { title: abroadWords[isWorldFirst ? 'inFrance' : 'abroad'][lang], sketch } : null;
     },
     facts: factsOf(map, lang),
-    legend: sketch && !isWorldFirst && <PictureKey signs={signsOf(map, w)} />,
+    legend: isDrawn && !isWorldFirst && <PictureKey signs={signsOf(map, w)} />,
     table: <MapTables visit={visit} map={map} filters={filters} />,
     file: {
       columns: ['commune_code', 'commune', 'epci_code', 'epci', 'organisations'],
@@ -72,10 +93,10 @@ export async function drawMap(visit: Visit, filters: ActorFilters, href: Href): 
     },
     credits: [
       ...map.sources.map((one) => w.contours(creditOf(one))),
-      ...(sketch ? [w.gazetteer(gazetteerCredit, outlinesCredit)] : []),
+      ...(isDrawn ? [w.gazetteer(gazetteerCredit, outlinesCredit)] : []),
       ...(map.actors.some((one) => one.geocoded) ? [w.geocoded] : []),
     ],
-    live: sketch && !isWorldFirst && (
+    live: isDrawn && !isWorldFirst && (
       <LiveMap visit={visit} filters={filters} views={views} basemap={basemap} />
     ),
     moreFiles: [{ path: geojson, label: lookingWords.geojson[lang] }],

@@ -44,9 +44,11 @@ onPeople('without any file or service, communes are placed and named for a citiz
   const lead = await world.enter('mandate/territory-lead');
   await confirmImport(lead, await judgeList(lead, `${list}Dune,2A004\nEstive,48004\nFaré,98741\n`));
   const page = await world.visitor().get('/acteurs/carte');
-  for (const format of ['wide', 'narrow']) {
+  const frame = await world.visitor().get('/integrer/carte');
+  assert.equal(page.root.querySelectorAll('.map-pane [data-map=pane] a[data-towns=29019]').length, 1);
+  for (const [format, { root }] of Object.entries({ wide: frame, narrow: page })) {
     const textsOf = (selector: string) =>
-      page.root.querySelectorAll(`[data-map=${format}] ${selector}`).map((one) => one.text);
+      root.querySelectorAll(`[data-map=${format}] ${selector}`).map((one) => one.text);
     assert.deepEqual(textsOf('.p-head'), ['Finistère', 'France métropolitaine', 'La Réunion']);
     assert.deepEqual(textsOf('[data-name=held]').sort(), [
       'Ajaccio',
@@ -70,7 +72,7 @@ onPeople('a list with only latitudes and longitudes is drawn', async (world) => 
     await judgeList(lead, 'Nom;Latitude;Longitude\nDune;41,93;8,74\nCorail;-20,89;55,45\n'),
   );
   const page = await world.visitor().get('/acteurs/carte');
-  const drawn = (selector: string) => page.root.querySelectorAll(`[data-map=wide] ${selector}`);
+  const drawn = (selector: string) => page.root.querySelectorAll(`[data-map=narrow] ${selector}`);
   assert.deepEqual(
     drawn('.p-head').map((one) => one.text),
     ['Corse-du-Sud', 'La Réunion'],

@@ -3,12 +3,12 @@ import { counted, de } from '#kit/base/grammar.ts';
 /** What the ways of looking at the actors say, whatever the picture. */
 export const lookingWords = {
   tabs: { fr: 'Affichages de l’annuaire', en: 'Directory views' },
-  list: { fr: 'Liste', en: 'List' },
+  list: { fr: 'Liste et carte', en: 'List and map' },
   map: { fr: 'Carte', en: 'Map' },
   landscape: { fr: 'Paysage', en: 'Landscape' },
-  graph: { fr: 'Graphe', en: 'Graph' },
+  graph: { fr: 'Liens', en: 'Links' },
   timeline: { fr: 'Chronologie', en: 'Timeline' },
-  dashboard: { fr: 'Tableau de bord', en: 'Dashboard' },
+  dashboard: { fr: 'Chiffres', en: 'Figures' },
   mapTitle: { fr: 'La carte des organisations', en: 'Map of organisations' },
   graphTitle: { fr: 'Les liens entre organisations', en: 'Links between organisations' },
   timelineTitle: { fr: 'Chronologie des organisations', en: 'Timeline of organisations' },
@@ -33,7 +33,7 @@ export const lookingWords = {
     fr: 'Les débuts et fins d’activité des organisations, et les débuts et fins de leurs liens, par année.',
     en: 'When organisations opened or closed, and when their links started or ended, by year.',
   },
-  openFilters: { fr: 'Chercher et filtrer', en: 'Search and filter' },
+  scope: { fr: 'Périmètre et année', en: 'Area and year' },
   shown: {
     fr: (count: number, text: string) =>
       count < 2

@@ -23,10 +23,6 @@ export const listWords = {
       `${count} based in ${name}, with activities, figures and introductions.`,
   },
   search: { fr: 'Nom, activité, commune ou SIREN', en: 'Name, activity, town or SIREN' },
-  searchHint: {
-    fr: 'Les accents et les majuscules sont facultatifs. Cherchez un nom, une commune ou un mot comme « energie ».',
-    en: 'Accents and capital letters are optional. Search by name, town or keyword, such as “energy”.',
-  },
   searchButton: { fr: 'Chercher', en: 'Search' },
   filterButton: { fr: 'Filtrer', en: 'Filter' },
   filters: { fr: 'Chercher et filtrer', en: 'Search and filter' },
@@ -35,10 +31,9 @@ export const listWords = {
   domain: { fr: 'Domaine', en: 'Sector' },
   commune: { fr: 'Commune', en: 'Town' },
   inclusion: { fr: 'Motif d’inclusion', en: 'Reason for inclusion' },
-  chosen: {
-    fr: (count: number) => (count === 1 ? '1\u00a0choisi' : `${count}\u00a0choisis`),
-    en: (count: number) => `${count}\u00a0selected`,
-  },
+  kindMenu: { fr: 'Type', en: 'Type' },
+  sizeMenu: { fr: 'Taille', en: 'Size' },
+  moreMenu: { fr: 'Plus', en: 'More' },
   unknown: { fr: 'non connu', en: 'not known' },
   countLabel: {
     fr: (count: number, text: string) => (count < 2 ? `${text} organisation` : `${text} organisations`),
@@ -88,6 +83,7 @@ export const listWords = {
     en: () => 'The search was too long: only its first 100 characters were used.',
   },
   sortLabel: { fr: 'Trier par', en: 'Sort by' },
+  leading: { fr: 'champions et fonds levés', en: 'champions and funds raised' },
   relevance: { fr: 'pertinence', en: 'relevance' },
   name: { fr: 'nom', en: 'name' },
   oldest: { fr: 'ancienneté', en: 'age' },
@@ -101,12 +97,15 @@ export const listWords = {
     fr: (count: number, year: string): string => `${count < 2 ? 'salarié' : 'salariés'} en ${year}`,
     en: (count: number, year: string): string => `${count === 1 ? 'employee' : 'employees'} in ${year}`,
   },
-  openFilters: { fr: 'Filtres', en: 'Filters' },
   otherSectors: {
     fr: (count: number) => `Autres domaines (${count})`,
     en: (count: number) => `Other sectors (${count})`,
   },
-  closeFilters: { fr: 'Fermer', en: 'Close' },
+  showMap: { fr: 'Carte', en: 'Map' },
+  showList: { fr: 'Liste', en: 'List' },
+  liveMap: { fr: 'Carte interactive', en: 'Interactive map' },
+  profile: { fr: 'Sa page', en: 'Profile' },
+  introduction: { fr: 'Mise en relation', en: 'Request an introduction' },
   whole: { fr: 'Ouvrir l’annuaire complet', en: 'Open the full directory' },
   figures: { fr: 'Effectif et fonds levés', en: 'Headcount and funds raised' },
   figuresHint: {
@@ -116,23 +115,6 @@ export const listWords = {
   landscape: {
     fr: 'Répartition par famille technologique',
     en: 'Breakdown by technology group',
-  },
-  landscapeSmall: {
-    fr: 'Ces nombres portent sur les organisations de l’annuaire, pas sur tout l’écosystème. Cliquez sur un nombre pour voir la liste.',
-    en: 'These numbers cover the organisations in the directory, not the whole ecosystem. Select a number to see the list.',
-  },
-  landscapeFolded: {
-    fr: 'Résultats par famille technologique et par type',
-    en: 'Results by technology group and type',
-  },
-  total: { fr: 'Total', en: 'Total' },
-  cell: {
-    fr: (count: string, kind: string, layer: string) => `${count} : ${kind}, ${layer}`,
-    en: (count: string, kind: string, layer: string) => `${count}: ${kind}, ${layer}`,
-  },
-  toResults: {
-    fr: (count: string) => `Aller aux résultats (${count})`,
-    en: (count: string) => `Go to the results (${count})`,
   },
   someone: { fr: 'une autre personne', en: 'somebody else' },
 } as const;

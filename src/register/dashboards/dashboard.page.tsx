@@ -10,13 +10,16 @@ import type { Visit } from '#kit/http/visit.ts';
 import { Fold } from '#kit/ui/fold.tsx';
 import { activeIn, createdIn, isCountUnknown } from '../actors/active-years.rules.ts';
 import { type Drawing, type Href, PictureKey } from '../charts/drawing.component.tsx';
+import { PictureBody } from '../charts/frame.component.tsx';
 import { lookingWords } from '../charts/messages.ts';
+import { drawTimeline } from '../charts/timeline.page.tsx';
 import { keptDuringEdits } from '../core/cache.queries.ts';
 import { readDescription } from '../core/description.queries.ts';
 import { asMinimum, sumSaid, sumShort } from '../figures/totals.rules.ts';
 import { type ActorFilters, addressOf } from '../model/filters.rules.ts';
 import { type Indicator, periodSaid } from '../model/indicator.rules.ts';
-import { addressWith } from '../model/pictures.rules.ts';
+import { addressWith, picturePaths } from '../model/pictures.rules.ts';
+import { PillMenu } from '../search/filters.component.tsx';
 import { DashboardCards, scopeName, TerritoryCards } from './cards.component.tsx';
 import { ChartList, chartParameter } from './chart-list.component.tsx';
 import { type Chart, chartSketch, dashboardCharts, dashboardSketch } from './charts.component.tsx';
@@ -263,6 +266,31 @@ async function fundingSection(visit: Visit, board: Board): Promise<VNode | null>
   );
 }
 
+async function timelineSection(visit: Visit, { filters }: Board): Promise<VNode | null> {
+  const drawing = await drawTimeline(visit, filters);
+  if (!drawing.sketch) return null;
+  return (
+    <section class="stack" data-gap="small" id="chronologie">
+      <h2>{drawing.title}</h2>
+      <PictureBody visit={visit} drawing={drawing} />
+      <Fold title={lookingWords.table[visit.lang]}>
+        {drawing.table}
+        <p class="row">
+          {(['svg', 'csv'] as const).map((type) => (
+            <a
+              key={type}
+              href={visit.href(addressWith(`${picturePaths.timeline}.${type}`, filters))}
+              data-turbo="false"
+            >
+              {lookingWords[type][visit.lang]}
+            </a>
+          ))}
+        </p>
+      </Fold>
+    </section>
+  );
+}
+
 type PublishedBesideProps = { visit: Visit; board: Board; published: readonly IndicatorFigures[] };
 
 /** The published figures of the whole territory that speak of the same things, rivals side by side: never added to the totals. */
@@ -332,7 +360,12 @@ export async function drawDashboard(visit: Visit, filters: ActorFilters, href: H
         <MethodLink visit={visit} section="territory" />
       </>
     ),
-    controls: <DashboardForm visit={visit} board={board} years={yearsOfBoard(board, today)} views={views} />,
+    controls: null,
+    tools: (
+      <PillMenu label={lookingWords.scope[lang]}>
+        <DashboardForm visit={visit} board={board} years={yearsOfBoard(board, today)} views={views} />
+      </PillMenu>
+    ),
     said: w.inPerimeter(
       board.numbers.total,
       formatNumber(board.numbers.total, lang),
@@ -344,6 +377,7 @@ export async function drawDashboard(visit: Visit, filters: ActorFilters, href: H
     body: (
       <>
         <ChartList visit={visit} board={board} charts={charts.filter((one) => one.isMain)} />
+        {visit.path === picturePaths.dashboard && (await timelineSection(visit, board))}
         {observatory}
         <Fold title={board.measured ? w.otherFigures : w.otherCharts}>
           {board.measured && yearCards}

@@ -24,7 +24,7 @@ export function DashboardForm({ visit, board, years, views }: FormProps) {
   const { asked, perimeter } = board;
   return (
     <form
-      class="panel graph-form"
+      class="graph-form"
       method="get"
       action={visit.href(picturePaths.dashboard)}
       aria-label={w.perimeter}

@@ -33,6 +33,8 @@ interface CardProps {
   /** The year on its member's badge. */
   readonly memberIn?: number | undefined;
   readonly marks?: CardMarks | undefined;
+  /** Where to ask for an introduction, if it takes requests. */
+  readonly introduction?: string | undefined;
   /** The search whose words are marked. */
   readonly query?: string;
 }
@@ -41,6 +43,7 @@ interface CardProps {
 export function ActorCard(props: CardProps): VNode {
   const { visit, actor, logo, namesake, facts, needs, stage, memberIn, marks, query = '' } = props;
   const { lang } = visit;
+  const { introduction } = props;
   const summary = summaryIn(actor, lang);
   const closure = closureText(visit, actor);
   const cohort = marks?.cohorts?.get(actor.slug);
@@ -50,56 +53,57 @@ export function ActorCard(props: CardProps): VNode {
     namesake !== undefined && legalFormName(namesake)[lang],
   ];
   return (
-    <li class="card actor-card">
-      <div class="logo-row">
-        <Logo name={actor.name} logo={logo} />
-        <div>
+    <li class="card actor-card" data-towns={actor.communeCode ?? ''} data-introduction={introduction}>
+      <Logo name={actor.name} logo={logo} />
+      <div>
+        <div class="actor-name">
           <h3 class="card-title">
             <a href={visit.href(`/acteurs/${actor.slug}`)}>
               <Marked text={actor.name} query={query} />
             </a>
           </h3>
-          <p class="card-meta" data-namesake={namesake === undefined ? undefined : ''}>
-            <Marked text={about.filter(Boolean).join(' · ')} query={query} />
-          </p>
+          <ul class="tags">
+            {closure && (
+              <li class="tag" data-state="closed">
+                {closure}
+              </li>
+            )}
+            <PurchaseTag purchase={marks?.purchases.get(actor.slug)} lang={lang} />
+            {cohort && (
+              <li class="tag" data-state="champion" title={cohort[lang]}>
+                Champion
+                <span class="visually-hidden" lang={untranslated(cohort, lang)}>
+                  {` · ${cohort[lang]}`}
+                </span>
+              </li>
+            )}
+            {memberIn && (
+              <li class="tag" data-kind="member">
+                {memberWords.badge[lang](memberIn)}
+              </li>
+            )}
+          </ul>
         </div>
-      </div>
-      {summary !== null && (
-        <p class="actor-pitch" lang={summary.lang === lang ? undefined : summary.lang}>
-          <Marked text={summary.text} query={query} isExcerpt />
+        {summary !== null && (
+          <p class="actor-pitch" lang={summary.lang === lang ? undefined : summary.lang}>
+            <Marked text={summary.text} query={query} isExcerpt />
+          </p>
+        )}
+        <p class="actor-facts">
+          <span class="card-meta" data-namesake={namesake === undefined ? undefined : ''}>
+            <Marked text={about.filter(Boolean).join(' · ')} query={query} />
+          </span>{' '}
+          {stage && <span data-state="stage">{roundKinds[stage][lang]}</span>}{' '}
+          {fieldsInOrder(actor).map(({ code, name }) => (
+            <span key={code} data-sector>
+              <Marked text={name[lang]} query={query} />{' '}
+            </span>
+          ))}
         </p>
-      )}
+        <NeedTags needs={needs} lang={lang} />
+        <MatchingNotes needs={needs} query={query} lang={lang} />
+      </div>
       {facts && <CardFigures lang={lang} facts={facts} />}
-      <NeedTags needs={needs} lang={lang} />
-      <MatchingNotes needs={needs} query={query} lang={lang} />
-      <ul class="tags">
-        {closure && (
-          <li class="tag" data-state="closed">
-            {closure}
-          </li>
-        )}
-        <PurchaseTag purchase={marks?.purchases.get(actor.slug)} lang={lang} />
-        {cohort && (
-          <li class="tag" data-state="champion" lang={untranslated(cohort, lang)}>
-            {/champion/i.test(cohort[lang]) ? cohort[lang] : `Champion · ${cohort[lang]}`}
-          </li>
-        )}
-        {memberIn && (
-          <li class="tag" data-kind="member">
-            {memberWords.badge[lang](memberIn)}
-          </li>
-        )}
-        {stage && (
-          <li class="tag" data-state="stage">
-            {roundKinds[stage][lang]}
-          </li>
-        )}
-        {fieldsInOrder(actor).map(({ code, name }) => (
-          <li key={code} class="tag">
-            <Marked text={name[lang]} query={query} />
-          </li>
-        ))}
-      </ul>
       <ShortlistToggle visit={visit} slug={actor.slug} name={actor.name} />
     </li>
   );

@@ -1,20 +1,11 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { formatNumber } from '#kit/base/numbers.ts';
 import { targetInPlace } from '#kit/http/embeds.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { EmbedCode } from '#kit/ui/embed-code.tsx';
+import { Icon } from '#kit/ui/icons/icon.tsx';
 import { aboutWords, listWords } from '../core/messages.ts';
-import { codesOf, kinds, layers, unknownValue } from '../core/vocabulary.rules.ts';
-import { facetLabel } from '../model/facet-label.rules.ts';
-import {
-  type ActorFilters,
-  type ActorRequest,
-  type ActorSort,
-  addressOf,
-  isFieldSort,
-  sorts,
-} from '../model/filters.rules.ts';
+import { type ActorRequest, type ActorSort, addressOf, isFieldSort, sorts } from '../model/filters.rules.ts';
 import type { ActorCounts } from '../search/filters.queries.ts';
 
 export const directoryFrame = '/integrer/annuaire';
@@ -33,121 +24,29 @@ export function SortLinks({
   const w = inLang(listWords, lang);
   const labels = { ...w, domain: w.byDomain, commune: w.byCommune };
   const offered = new Map<ActorSort, string>([
-    ...sorts
-      .filter((sort) => sort !== 'relevance' || request.filters.q !== '')
-      .map((sort) => [sort, labels[sort]] as const),
+    request.filters.q === '' ? ['leading', w.leading] : ['relevance', w.relevance],
+    ...sorts.filter((sort) => sort !== 'relevance').map((sort) => [sort, labels[sort]] as const),
     ...counts.own.flatMap(({ key, label }) => (isFieldSort(key) ? [[key, label[lang]] as const] : [])),
   ]);
   return (
-    <details class="sort-menu">
-      <summary>
-        {w.sortLabel} <strong>{offered.get(request.sort) ?? w.name}</strong>
+    <details class="menu sort-menu" name="menu">
+      <summary class="tool">
+        {w.sortLabel} {offered.get(request.sort) ?? w.name}
+        <Icon name="down" />
       </summary>
-      <ul>
+      <div class="menu-box">
         {[...offered].map(([sort, label]) => (
-          <li key={sort}>
-            <a
-              href={visit.href(addressOf(path, { filters: request.filters, sort }))}
-              target={targetInPlace(path)}
-              aria-current={sort === request.sort ? 'true' : undefined}
-            >
-              {label}
-            </a>
-          </li>
+          <a
+            key={sort}
+            href={visit.href(addressOf(path, { filters: request.filters, sort }))}
+            target={targetInPlace(path)}
+            aria-current={sort === request.sort ? 'true' : undefined}
+          >
+            {label}
+          </a>
         ))}
-      </ul>
+      </div>
     </details>
-  );
-}
-
-type TableProps = { visit: Visit; heading: string; filters: ActorFilters; counts: ActorCounts };
-
-/**
- * The landscape: layers from the matter up to the uses, kinds across, a count at each crossing. It answers the search, the domains
- * and the communes; the kind and the layer are what it draws, so those two filters do not narrow it.
- */
-export function LandscapeTable({ visit, heading, filters, counts: { cells, facets } }: TableProps) {
-  const { lang } = visit;
-  const w = inLang(listWords, lang);
-  const count = (kind: string | null, layer: string | null): number =>
-    cells.reduce(
-      (sum, one) =>
-        (kind === null || one.kind === kind) && (layer === null || one.layer === layer)
-          ? sum + one.count
-          : sum,
-      0,
-    );
-  const rows = [...codesOf(layers), unknownValue].filter((layer) => count(null, layer) > 0);
-  const columns = codesOf(kinds).filter((kind) => count(kind, null) > 0);
-  const cell = (kind: string | null, layer: string | null) => (
-    <CountCell visit={visit} filters={filters} kind={kind} layer={layer} count={count(kind, layer)} />
-  );
-  return (
-    <div class="stack" data-gap="small">
-      <h2 id="landscape">{heading}</h2>
-      <p>{w.landscapeSmall}</p>
-      <section class="table-scroll" aria-labelledby="landscape" tabindex={0}>
-        <table class="table" data-density="dense" aria-labelledby="landscape">
-          <thead>
-            <tr>
-              <th scope="col">{w.layer}</th>
-              {columns.map((kind) => (
-                <th key={kind} scope="col">
-                  {facetLabel('kind', kind, facets.kind.find(({ value }) => value === kind)?.label)[lang]}
-                </th>
-              ))}
-              <th scope="col">{w.total}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {rows.map((layer) => (
-              <tr key={layer}>
-                <th scope="row">{facetLabel('layer', layer)[lang]}</th>
-                {columns.map((kind) => cell(kind, layer))}
-                {cell(null, layer)}
-              </tr>
-            ))}
-          </tbody>
-          <tfoot>
-            <tr>
-              <th scope="row">{w.total}</th>
-              {columns.map((kind) => cell(kind, null))}
-              <td>{formatNumber(count(null, null), lang)}</td>
-            </tr>
-          </tfoot>
-        </table>
-      </section>
-    </div>
-  );
-}
-
-type CellProps = {
-  visit: Visit;
-  filters: ActorFilters;
-  kind: string | null;
-  layer: string | null;
-  count: number;
-};
-
-function CountCell({ visit, filters, kind, layer, count }: CellProps) {
-  const { lang } = visit;
-  const w = inLang(listWords, lang);
-  const number = formatNumber(count, lang);
-  if (count === 0) return <td class="muted">0</td>;
-  const target = { ...filters, kind: kind === null ? [] : [kind], layer: layer === null ? [] : [layer] };
-  const said = [
-    kind === null ? w.total : facetLabel('kind', kind)[lang],
-    layer === null ? w.total : facetLabel('layer', layer)[lang],
-  ];
-  return (
-    <td>
-      <a
-        href={visit.href(addressOf('/acteurs', { filters: target }))}
-        aria-label={w.cell(number, said[0] ?? '', said[1] ?? '')}
-      >
-        {number}
-      </a>
-    </td>
   );
 }
 
@@ -164,9 +63,11 @@ export function ReuseNotes({
   visit,
   request,
   about,
+  links,
 }: {
   visit: Visit;
   about: readonly string[];
+  links: readonly { readonly path: string; readonly label: string }[];
   request: ActorRequest;
 }) {
   const w = inLang(aboutWords, visit.lang);
@@ -201,11 +102,13 @@ export function ReuseNotes({
         <section class="stack" data-gap="small" aria-labelledby="around">
           <h2 id="around">{w.around}</h2>
           <ul>
-            {around.map(([path, label]) => (
-              <li key={path}>
-                <a href={visit.href(path)}>{w[label]}</a>
-              </li>
-            ))}
+            {[...links, ...around.map(([path, label]) => ({ path, label: w[label] }))].map(
+              ({ path, label }) => (
+                <li key={path}>
+                  <a href={visit.href(path)}>{label}</a>
+                </li>
+              ),
+            )}
           </ul>
         </section>
         <details>

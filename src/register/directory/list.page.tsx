@@ -9,14 +9,14 @@ import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { PageLinks } from '#kit/ui/paged.tsx';
-import { viewMenu, viewTabs } from '../charts/frame.component.tsx';
-import { lookingWords } from '../charts/messages.ts';
+import { PictureFoot, PictureNotes } from '../charts/frame.component.tsx';
+import { drawMap } from '../charts/map.page.tsx';
+import { lookingWords, mapWords } from '../charts/messages.ts';
 import { isJoiningPublic } from '../companies/settings.queries.ts';
 import { joiningPath } from '../companies/settings.rules.ts';
 import { listWords } from '../core/messages.ts';
 import { importPermissions, registerPermissions } from '../core/permissions.ts';
 import { registerTexts } from '../core/territory.page.ts';
-import { unknownValue } from '../core/vocabulary.rules.ts';
 import { editWords } from '../editing/messages.ts';
 import { FollowLinks } from '../following/links.component.tsx';
 import { appliedFilters, feedPath } from '../following/rules.ts';
@@ -26,77 +26,77 @@ import { memberWords } from '../memberships/messages.ts';
 import { memberBadges } from '../memberships/queries.ts';
 import { filtersSaid, namesIn } from '../model/facet-label.rules.ts';
 import { type ActorRequest, addressOf, countFilters, withoutValues } from '../model/filters.rules.ts';
-import { addressWith } from '../model/pictures.rules.ts';
+import { addressWith, picturePaths } from '../model/pictures.rules.ts';
 import { type DirectorySearch, searchDirectory } from '../search/directory-search.queries.ts';
 import { asWordsOnly } from '../search/filter-words.rules.ts';
-import { EmptyList, FacetForm, FiltersOn, ListNotices } from '../search/filters.component.tsx';
+import { EmptyList, FacetForm, ListNotices } from '../search/filters.component.tsx';
 import { readCurrentFilters } from '../search/filters.queries.ts';
 import { languageHint } from '../search/language-hint.component.tsx';
 import { type ActorCards, type ActorList, pageSize } from '../search/list.queries.ts';
 import { PartialMatches } from '../search/matches.component.tsx';
 import { matchWords } from '../search/messages.ts';
-import { ignoredNotices } from '../search/read-filters.rules.ts';
+import { type FilterNotice, ignoredNotices } from '../search/read-filters.rules.ts';
 import { untranslatedNotice } from '../settings/translations.page.tsx';
+import { namedCompanies } from '../shortlist-links/companies.queries.ts';
 import { ShortlistBar, shortlistFields, withShortlist } from '../shortlist-links/links.component.tsx';
 import { ActorCard } from './card.component.tsx';
 import { facetPages } from './facet-pages.component.ts';
-import { directoryFrame, LandscapeTable, ReuseNotes, SortLinks } from './list.component.tsx';
+import { ViewTitle, viewPage } from './frame.page.tsx';
+import { directoryFrame, ReuseNotes, SortLinks } from './list.component.tsx';
+import { ListAndMap } from './map-pane.component.tsx';
 import { readCardMarks } from './marks.queries.ts';
 import type { CardMarks, FindCohorts } from './marks.rules.ts';
 import { NeedLinks } from './need-links.component.tsx';
 import { countOutsideYear } from './outside-year.queries.ts';
+import { credits } from './pictures.page.tsx';
+import { hasSavedViews } from './saved-views.queries.ts';
 
 /** What the address asks for, read the same way for the page and the frame. */
-async function readDirectory(
-  visit: Visit,
-  findCohorts: FindCohorts,
-): Promise<Shown & { finder: VNode; isPartialOnly: boolean }> {
-  const asked = await readCurrentFilters(visit.ctx, visit.url.searchParams);
-  const { list, partial, undecided, request: read } = await searchDirectory(visit.ctx, asked.request);
+async function readDirectory(visit: Visit, findCohorts: FindCohorts): Promise<Shown & { results: VNode }> {
+  const { ctx } = visit;
+  const asked = await readCurrentFilters(ctx, visit.url.searchParams);
+  const champions = [...(await findCohorts(ctx, null)).keys()];
+  const { list, partial, undecided, request: read } = await searchDirectory(ctx, asked.request, champions);
   const { ignored } = list.counts;
   const filters = withoutValues(read.filters, ignored);
   const request = { ...read, filters, page: list.page };
   const typed = { ...asked.request, filters: withoutValues(asked.request.filters, ignored) };
   const slugs = [list, partial, undecided].flatMap((cards) => cards?.actors ?? []).map((one) => one.slug);
-  const logos = await actorLogos(visit.ctx, slugs);
-  const badges = await memberBadges(visit.ctx, slugs);
-  const marks = await readCardMarks(visit.ctx, slugs, findCohorts);
-  const year = Number(civilDay(visit.ctx.now()).slice(0, 4));
-  const outside = { year, count: await countOutsideYear(visit.ctx, filters, year) };
+  const logos = await actorLogos(ctx, slugs);
+  const badges = await memberBadges(ctx, slugs);
+  const marks = await readCardMarks(ctx, slugs, findCohorts);
+  const named = ctx.territory ? await namedCompanies(ctx, slugs) : [];
+  const reachable = new Set(named.flatMap((one) => (one.obstacle === null ? one.slug : [])));
+  const year = Number(civilDay(ctx.now()).slice(0, 4));
+  const outside = { year, count: await countOutsideYear(ctx, filters, year) };
   const hint = list.counts.total === 0 && !partial ? await languageHint(visit, filters.q) : null;
-  const finder = (
-    <>
-      <ListNotices notices={[...asked.notices, ...ignoredNotices(ignored)]} lang={visit.lang} />
-      <FacetForm
-        visit={visit}
-        request={request}
-        counts={list.counts}
-        action={visit.path === directoryFrame ? directoryFrame : undefined}
-        extra={shortlistFields(visit)}
-      >
-        <Results
-          visit={visit}
-          request={request}
-          list={list}
-          typed={typed}
-          partial={partial}
-          undecided={undecided}
-          logos={logos}
-          badges={badges}
-          marks={marks}
-          outside={outside}
-          hint={hint}
-        />
-      </FacetForm>
-    </>
+  const notices = [...asked.notices, ...ignoredNotices(ignored)];
+  const results = (
+    <Results
+      {...{
+        visit,
+        request,
+        list,
+        typed,
+        partial,
+        undecided,
+        logos,
+        badges,
+        marks,
+        outside,
+        hint,
+        notices,
+        reachable,
+      }}
+    />
   );
-  return { visit, request, list, finder, isPartialOnly: list.counts.total === 0 && partial !== null };
+  return { visit, request, list, results };
 }
 
-/** GET /integrer/annuaire: the search, the filters and the cards, for another site's page. */
+/** GET /integrer/annuaire: the search, the filters and the list, for another site's page. */
 export async function showDirectoryFrame(visit: Visit, findCohorts: FindCohorts): Promise<Response> {
   const w = inLang(listWords, visit.lang);
-  const { request, finder } = await readDirectory(visit, findCohorts);
+  const { request, list, results } = await readDirectory(visit, findCohorts);
   return page(visit, {
     title: w.title,
     description: w.description,
@@ -104,7 +104,8 @@ export async function showDirectoryFrame(visit: Visit, findCohorts: FindCohorts)
     body: (
       <>
         <h1 class="visually-hidden">{w.title}</h1>
-        {finder}
+        <FacetForm visit={visit} request={request} counts={list.counts} />
+        {results}
         <p>
           <a href={visit.href(addressOf('/acteurs', request))}>{w.whole}</a>
         </p>
@@ -113,71 +114,56 @@ export async function showDirectoryFrame(visit: Visit, findCohorts: FindCohorts)
   });
 }
 
-/** GET /acteurs?q=&kind=&layer=&domain=&commune=&inclusion=&sort=&page=: search, facets that count under each other, the landscape. */
+/** GET /acteurs and /acteurs/carte: the list beside the map. The second puts the map first, and alone loads its script. */
 export async function showActors(asked: Visit, findCohorts: FindCohorts): Promise<Response> {
   const visit = await withShortlist(asked);
-  const w = inLang(listWords, visit.lang);
-  const { request, list, finder, isPartialOnly } = await readDirectory(visit, findCohorts);
-  const { lead, heading, about } = await registerTexts(visit.ctx, visit.lang);
-  const address = addressOf('/acteurs', { filters: request.filters });
+  const { ctx, lang } = visit;
+  const w = inLang(listWords, lang);
+  const { request, list, results } = await readDirectory(visit, findCohorts);
+  const { filters } = request;
+  const { lead, about } = await registerTexts(ctx, lang);
+  const map = await drawMap(visit, filters, visit.href);
+  const isMap = visit.path === picturePaths.map;
+  const address = addressOf(visit.path, { filters });
   const own =
-    countFilters(request.filters) === 1 &&
-    request.filters.domain.length + request.filters.commune.length === 1
+    countFilters(filters) === 1 && filters.domain.length + filters.commune.length === 1
       ? facetPages(list.counts).find((one) => one.path === address)
       : undefined;
-  return page(visit, {
-    title: own?.title[visit.lang] ?? w.title,
-    description: own?.detail?.[visit.lang] ?? w.description,
+  const title = isMap ? map.title : (own?.title[lang] ?? w.title);
+  const maySave = may(visit.viewer, registerPermissions, 'view.save');
+  return viewPage(visit, {
+    ...{ view: 'list', request, counts: list.counts, extra: shortlistFields(visit), title },
+    description: isMap ? map.lead : (own?.detail?.[lang] ?? w.description),
     listedAt: own?.path,
-    feed: addressOf(feedPath, { filters: appliedFilters(request.filters, list.counts.own) }),
-    heading: {
-      lead: lead,
-      details: (
-        <>
-          {countFilters(request.filters) > 0 && (
-            <p>
-              <a href="#resultats">
-                {isPartialOnly
-                  ? matchWords.toPartial[visit.lang]
-                  : w.toResults(formatNumber(list.counts.total, visit.lang))}
-              </a>
-            </p>
-          )}
-        </>
-      ),
-    },
-    actions: may(visit.viewer, importPermissions, 'import.keep')
-      ? [
-          { path: '/acteurs/nouveau', label: editWords.add[visit.lang], main: true },
-          { path: '/acteurs/imports/nouveau', label: editWords.importSpreadsheet[visit.lang] },
-          viewMenu(visit, request.filters, 'list'),
-        ]
-      : [
-          visit.ctx.territory && {
-            path: '/territoire/ajouter-mon-entreprise',
-            label: editWords.addMine[visit.lang],
-          },
-          ...(await joiningLinks(visit)),
-          viewMenu(visit, request.filters, 'list'),
-        ],
+    feed: addressOf(feedPath, { filters: appliedFilters(filters, list.counts.own) }),
     body: (
       <>
-        {await viewTabs(visit, request.filters, 'list')}
+        <ViewTitle visit={visit} text={title} isHidden />
+        <ListAndMap visit={visit} request={request} map={map}>
+          {results}
+        </ListAndMap>
         {await untranslatedNotice(visit)}
-        {finder}
-        <Landscape visit={visit} heading={heading} request={request} list={list} />
-        {may(visit.viewer, registerPermissions, 'view.save') && (
-          <p>
-            <a
-              class="button"
-              data-kind="secondary"
-              href={visit.href(addressWith('/vues/nouvelle', request.filters, [['vue', 'list']]))}
-            >
-              {lookingWords.save[visit.lang]}
-            </a>
-          </p>
+        {isMap && list.counts.total > 0 ? (
+          <>
+            {map.legend}
+            {map.controls}
+            {map.others}
+            <PictureNotes drawing={map} />
+            {map.table}
+            <PictureFoot visit={visit} picture="map" filters={filters} drawing={map} maySave={maySave} />
+          </>
+        ) : (
+          <>
+            <p class="lead">{lead}</p>
+            <ReuseNotes
+              about={about}
+              visit={visit}
+              request={request}
+              links={await otherPages(visit, request)}
+            />
+          </>
         )}
-        <ReuseNotes about={about} visit={visit} request={request} />
+        {await credits(visit, map)}
         <ShortlistBar visit={visit} />
       </>
     ),
@@ -185,22 +171,6 @@ export async function showActors(asked: Visit, findCohorts: FindCohorts): Promis
 }
 
 type Shown = { visit: Visit; request: ActorRequest; list: ActorList };
-
-/** Open on the whole register; folded once somebody searches, because then the answer is what they came for. */
-function Landscape({ visit, heading, request, list }: Shown & { heading: string }) {
-  const w = inLang(listWords, visit.lang);
-  if (list.counts.cells.every((one) => one.layer === unknownValue)) return null;
-  const table = (
-    <LandscapeTable visit={visit} heading={heading} filters={request.filters} counts={list.counts} />
-  );
-  if (countFilters(request.filters) === 0) return table;
-  return (
-    <details>
-      <summary>{w.landscapeFolded}</summary>
-      {table}
-    </details>
-  );
-}
 
 type ResultsProps = Shown & {
   /** Before filters were read in its words. */
@@ -213,9 +183,13 @@ type ResultsProps = Shown & {
   /** Those of the results that were closed before this year, or founded after it. */
   outside: { year: number; count: number };
   hint: VNode | null;
+  notices: readonly FilterNotice[];
+  /** The slugs of those that can be asked for an introduction. */
+  reachable: ReadonlySet<string>;
 };
 
-function Cards({ visit, typed, logos, badges, marks, cards }: ResultsProps & { cards: ActorCards }): VNode {
+function Cards(props: ResultsProps & { cards: ActorCards }): VNode {
+  const { visit, typed, logos, badges, marks, reachable, cards } = props;
   return (
     <ul class="cards">
       {cards.actors.map((actor) => (
@@ -230,6 +204,9 @@ function Cards({ visit, typed, logos, badges, marks, cards }: ResultsProps & { c
           needs={cards.needs.get(actor.slug)}
           stage={cards.stages.get(actor.slug)}
           namesake={cards.namesakes.get(actor.slug)}
+          introduction={
+            reachable.has(actor.slug) ? visit.href(`/acteurs/${actor.slug}/mise-en-relation`) : undefined
+          }
           query={typed.filters.q}
         />
       ))}
@@ -299,11 +276,11 @@ function Results(props: ResultsProps) {
   const first = (number - 1) * pageSize + 1;
   return (
     <section class="stack" id="resultats" aria-labelledby="results-count">
-      <div class="row" data-align="apart">
+      <div class="view-head">
         <h2 class="results-count" id="results-count">
           {countText(props)}
           {pages > 1 && (
-            <span>
+            <span class="visually-hidden">
               , {w.onPage(formatNumber(first, lang), formatNumber(first + actors.length - 1, lang))}
             </span>
           )}
@@ -311,12 +288,7 @@ function Results(props: ResultsProps) {
         {counts.total > 1 && <SortLinks visit={visit} request={request} counts={counts} />}
       </div>
       <SpokenOutcome {...props} />
-      <FiltersOn
-        visit={visit}
-        request={request}
-        counts={counts}
-        addressOf={(to) => addressOf(visit.path, to)}
-      />
+      <ListNotices notices={props.notices} lang={lang} />
       {typed.filters.q !== request.filters.q && <WordsOnlyLink {...props} />}
       <NeedLinks visit={visit} request={request} counts={counts} />
       {counts.match === 'near' && counts.total > 0 && (
@@ -353,7 +325,23 @@ function Results(props: ResultsProps) {
   );
 }
 
-async function joiningLinks({ ctx, lang }: Visit): Promise<{ path: string; label: string }[]> {
-  const isOffered = hasArea(ctx, 'members') && (await isJoiningPublic(ctx));
-  return isOffered ? [{ path: joiningPath, label: memberWords.join[lang] }] : [];
+async function otherPages(
+  visit: Visit,
+  { filters }: ActorRequest,
+): Promise<{ path: string; label: string }[]> {
+  const { ctx, lang, viewer } = visit;
+  const isVisitor = !may(viewer, importPermissions, 'import.keep');
+  return [
+    { path: `${addressOf(picturePaths.map, { filters })}#communes`, label: mapWords.caption[lang] },
+    isVisitor &&
+      ctx.territory && { path: '/territoire/ajouter-mon-entreprise', label: editWords.addMine[lang] },
+    isVisitor &&
+      hasArea(ctx, 'members') &&
+      (await isJoiningPublic(ctx)) && { path: joiningPath, label: memberWords.join[lang] },
+    (await hasSavedViews(ctx)) && { path: '/vues', label: lookingWords.savedViews[lang] },
+    may(viewer, registerPermissions, 'view.save') && {
+      path: addressWith('/vues/nouvelle', filters, [['vue', 'list']]),
+      label: lookingWords.save[lang],
+    },
+  ].filter((link) => !!link);
 }

@@ -64,15 +64,17 @@ story('facets narrow each other, and each number told is the number found', asyn
   assert.equal(countOf(await visitor.get(back.find((href) => !href.includes('kind')) ?? '')), countOf(found));
 });
 
-story('every number of the landscape leads to as many actors', async (world) => {
-  const visitor = world.visitor();
-  const page = await visitor.get('/acteurs');
-  const cells = page.root.querySelectorAll('table td a');
-  assert.ok(cells.length > 20);
-  for (const cell of cells.filter((_one, rank) => rank % 7 === 0)) {
-    const href = (cell.getAttribute('href') ?? '').replaceAll('&amp;', '&');
-    assert.equal(countOf(await visitor.get(href)), Number(cell.text), href);
-  }
+story('champions come first, by the funds that they raised, with their public figures', async (world) => {
+  const page = await world.visitor().get('/acteurs');
+  const rows = page.root.querySelectorAll('.actor-card');
+  const champions = rows.filter((row) => row.querySelector('[data-state=champion]'));
+  assert.ok(champions.length > 1 && champions.every((row, rank) => row === rows[rank]));
+  assert.equal(cardsOf(page)[0], 'Lumivane (fictive)');
+  assert.match(rows[0]?.querySelector('.actor-figures')?.text ?? '', /M€/);
+  const towns = page.root
+    .querySelectorAll('.map-pane a')
+    .flatMap((one) => one.attrs['data-towns']?.split(' '));
+  assert.ok(towns.includes(rows[0]?.attrs['data-towns'] ?? 'none'));
 });
 
 story('what is not known can be asked for, and is not a zero', async (world) => {
@@ -125,16 +127,15 @@ story(
 story('the CSV is the page: same actors, same order, same filters', async (world) => {
   const visitor = world.visitor();
   for (const query of [
-    '',
+    '?sort=name',
     '?q=energie&kind=startup&kind=sme',
     '?layer=software&sort=linked',
     '?commune=unknown&sort=oldest',
   ]) {
     const rows = await csvRows(world, query);
     const shown: string[] = [];
-    const joint = query === '' ? '?' : `${query}&`;
     for (let number = 1; number <= Math.ceil(rows.length / 24); number += 1) {
-      shown.push(...cardsOf(await visitor.get(`/acteurs${joint}page=${number}`)));
+      shown.push(...cardsOf(await visitor.get(`/acteurs${query}&page=${number}`)));
     }
     const names = rows.map((row) => row['name'] ?? '');
     assert.deepEqual(
@@ -283,14 +284,14 @@ story('the directory filters on the funding stage, and sorts by stage, sector an
   const towns = (await texts('sort=commune', '.card-meta')).map((one) => one.split(' · ')[1] ?? '~');
   const sectors = (await visitor.get('/acteurs?sort=domain')).root
     .querySelectorAll('.card')
-    .map((card) => card.querySelector('.tag:not([data-state])')?.text ?? '');
+    .map((card) => card.querySelector('[data-sector]')?.text.trim() ?? '');
   for (const sorted of [towns, sectors]) {
     assert.ok(new Set(sorted).size > 1);
     assert.deepEqual(sorted, sorted.toSorted(new Intl.Collator('fr').compare));
   }
   assert.deepEqual(
     await texts('sort=col_1', '.card-title'),
-    await texts('', '.card-title'),
+    await texts('sort=name', '.card-title'),
     'no such public column',
   );
 });

@@ -23,7 +23,7 @@ export function NeedLinks({ visit, request: { filters, sort }, counts }: Props):
         const address = addressOf(path, { filters: { ...filters, own: [...others, ['need', code]] }, sort });
         return (
           <li key={code}>
-            <a href={visit.href(`${address}#resultats`)} target={targetInPlace(path)}>
+            <a class="pill" href={visit.href(address)} target={targetInPlace(path)}>
               {label[lang]} <span class="facet-count">{formatNumber(count, lang)}</span>
             </a>
           </li>

@@ -1,31 +1,33 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { may } from '#kit/context/viewer.ts';
 import { csvChunks, inBatches } from '#kit/formats/csv-stream.ts';
-import { download } from '#kit/http/answers.ts';
+import { download, redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import { streamOf } from '#kit/http/stream-of.ts';
 import { pictureFile } from '#kit/http/svg-file.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import type { Drawing, Href } from '../charts/drawing.component.tsx';
-import { creditLines, PictureBody, PictureFoot, viewMenu, viewTabs } from '../charts/frame.component.tsx';
+import { creditLines, PictureBody, PictureFoot } from '../charts/frame.component.tsx';
 import { drawGraph } from '../charts/graph.page.tsx';
 import { drawLandscape } from '../charts/landscape.page.tsx';
 import { drawMap } from '../charts/map.page.tsx';
 import { mapTableIds } from '../charts/map-tables.component.tsx';
 import { lookingWords } from '../charts/messages.ts';
 import { drawTimeline } from '../charts/timeline.page.tsx';
-import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { registerDate } from '../core/last-change.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { drawDashboard } from '../dashboards/dashboard.page.tsx';
 import { filtersSaid, namesIn } from '../model/facet-label.rules.ts';
-import { type ActorFilters, countFilters, everyActor } from '../model/filters.rules.ts';
+import { type ActorFilters, countFilters } from '../model/filters.rules.ts';
 import { addressWith, type Drawn, pictureOfFrame, picturePaths } from '../model/pictures.rules.ts';
-import { EmptyList, FacetForm, FiltersOn, ListNotices } from '../search/filters.component.tsx';
+import { filtersInWords } from '../search/directory-search.queries.ts';
+import { EmptyList, ListNotices } from '../search/filters.component.tsx';
 import { readLooking } from '../search/filters.queries.ts';
 import { languageHint } from '../search/language-hint.component.tsx';
+import { type View, ViewTitle, viewPage } from './frame.page.tsx';
 
 type Draw = (visit: Visit, filters: ActorFilters, href: Href) => Promise<Drawing>;
 
@@ -38,48 +40,44 @@ export const draw: Readonly<Record<Drawn, Draw>> = {
   dashboard: drawDashboard,
 };
 
-/** GET /acteurs/carte, /paysage, /graphe, /chronologie, /tableau: the actors of the list, drawn, with their table and their files. */
-export function showPicture(picture: Drawn): Screen {
+/** GET /acteurs/paysage, /graphe, /tableau: the actors of the list, drawn, with their table and their files. */
+export function showPicture(picture: Exclude<View, 'list'>): Screen {
   return async (visit) => {
-    const { lang } = visit;
+    const { lang, ctx } = visit;
     const w = inLang(lookingWords, lang);
-    const { request, counts, notices } = await readLooking(visit.ctx, visit.url.searchParams);
+    const { request, counts, notices } = await readLooking(ctx, visit.url.searchParams, filtersInWords);
     const { filters } = request;
     const drawing = await draw[picture](visit, filters, visit.href);
-    const lines = creditLines(visit, await registerDate(visit.ctx), drawing.credits);
-    const path = picturePaths[picture];
-    const filtered = countFilters(filters) > 0;
-    const said = (filtered ? w.shown : w.all)(counts.total, formatNumber(counts.total, lang));
-    const forms = { visit, request, counts };
-    return page(visit, {
+    const said = (countFilters(filters) > 0 ? w.shown : w.all)(
+      counts.total,
+      formatNumber(counts.total, lang),
+    );
+    return viewPage(visit, {
+      ...{ view: picture, request, counts, extra: drawing.extra },
       title: drawing.title,
       description: drawing.lead,
-      crumbs: directoryCrumbs(lang),
-      heading: { lead: drawing.lead },
-      actions: [
-        viewMenu(visit, filters, picture),
-        counts.total > 0 && <div class="row">{drawing.tools}</div>,
-      ],
       body: (
         <>
-          {await viewTabs(visit, filters, picture)}
+          <header class="view-head">
+            <ViewTitle visit={visit} text={drawing.title} />
+            <p class="results-count">{drawing.said ?? said}</p>
+            {counts.total > 0 && drawing.tools}
+          </header>
           <ListNotices notices={notices} lang={lang} more={drawing.notices} />
-          {counts.total > 0 && drawing.answer}
-          <details class="filter-box">
-            <summary>{w.openFilters}</summary>
-            <FacetForm {...forms} action={path} extra={drawing.extra} />
-          </details>
-          <p class="results-count">{drawing.said ?? said}</p>
-          <FiltersOn
-            {...forms}
-            addressOf={(to) => addressWith(path, to.filters ?? everyActor, drawing.extra)}
-          />
           {counts.total === 0 ? (
-            <EmptyList {...forms} hint={await languageHint(visit, filters.q)} />
+            <EmptyList
+              visit={visit}
+              request={request}
+              counts={counts}
+              hint={await languageHint(visit, filters.q)}
+            />
           ) : (
             <>
-              {drawing.controls}
+              {drawing.answer}
               <PictureBody visit={visit} drawing={drawing} />
+              <p class="muted">{drawing.lead}</p>
+              {drawing.controls}
+              {drawing.table}
               <PictureFoot
                 visit={visit}
                 picture={picture}
@@ -87,19 +85,32 @@ export function showPicture(picture: Drawn): Screen {
                 drawing={drawing}
                 maySave={may(visit.viewer, registerPermissions, 'view.save')}
               />
-              {drawing.table}
             </>
           )}
-          <p class="muted">
-            <small>
-              {lines.join(' ')} <a href={visit.href('/acteurs-lisezmoi.txt')}>{w.sources}</a>
-            </small>
-          </p>
+          {await credits(visit, drawing)}
         </>
       ),
     });
   };
 }
+
+export async function credits(visit: Visit, drawing: Drawing): Promise<VNode> {
+  return (
+    <p class="muted">
+      <small>
+        {creditLines(visit, await registerDate(visit.ctx), drawing.credits).join(' ')}{' '}
+        <a href={visit.href('/acteurs-lisezmoi.txt')}>{lookingWords.sources[visit.lang]}</a>
+      </small>
+    </p>
+  );
+}
+
+/** GET /acteurs/chronologie: the timeline is a part of the figures, which count the whole directory when asked to. */
+export const toTimeline: Screen = (visit) => {
+  const query = new URLSearchParams(visit.url.searchParams);
+  query.set('perimetre', 'annuaire');
+  return redirect(visit, `${picturePaths.dashboard}?${query}#chronologie`);
+};
 
 const nameOf = (picture: Drawn) => picturePaths[picture].slice('/acteurs/'.length);
 

@@ -116,9 +116,9 @@ story(
 
 story('without a contour the map names its communes, and shows the list', async (world) => {
   const page = await world.visitor().get('/acteurs/carte');
-  assert.equal(sum(page.root.querySelectorAll('[data-map=wide] a text').map((one) => one.text)), 91);
+  assert.equal(sum(page.root.querySelectorAll('[data-map=pane] a text').map((one) => one.text)), 91);
   assert.ok(
-    page.root.querySelectorAll('[data-map=wide] [data-name=held]').some((one) => one.text === 'Meylan'),
+    page.root.querySelectorAll('[data-map=pane] [data-name=held]').some((one) => one.text === 'Meylan'),
   );
   assert.match(page.text, /dont la commune est connue : 91 sur 159/);
 });
@@ -144,7 +144,7 @@ storyWithData(
     assert.deepEqual(done.value, { communes: 123, gone: [] });
     const page = await world.visitor().get('/acteurs/carte?kind=startup');
     assert.match(page.text, /123 communes dessinées/);
-    assert.equal(page.root.querySelectorAll('[data-map=wide] :is(.m-commune, .m-held)').length, 123);
+    assert.equal(page.root.querySelectorAll('[data-map=pane] :is(.m-commune, .m-held)').length, 123);
     assert.match(page.text, /IGN, ADMIN EXPRESS COG 2018, 2018, Licence Ouverte/);
     const again = await importContours(world.ctx, file);
     assert.deepEqual(again, { ok: false, refusals: [{ code: 'SAME_FILE', at: null, value: null }] });
@@ -232,14 +232,30 @@ story('a frame may be shown by another site, and nothing else may', async (world
   assert.match(page.root.querySelector('#embed')?.text ?? '', /integrer\/graphe\?kind=cluster/);
 });
 
-onPeople('the team gets the directory’s views in a menu, and visitors as tabs', async (world) => {
+onPeople('the team and visitors get the same four views, which keep the filters', async (world) => {
   const team = await world.enter('mandate/territory-lead');
   await saveForm(team, '/acteurs/nouveau', { name: 'Algolab', kind: 'startup' });
-  for (const path of ['/acteurs/tableau', '/acteurs', '/acteurs/carte']) {
-    const count = async (who, selector) => (await who.get(path)).root.querySelectorAll(selector).length;
-    // The map is no page of the menu: it has a breadcrumb in place of the section's tabs.
-    assert.equal(await count(team, '.shell-tabs, .view-tabs'), path === '/acteurs/carte' ? 0 : 1, path);
-    assert.equal(await count(team, '#view-menu a[href="/acteurs/paysage"]'), 1, path);
-    assert.equal(await count(world.visitor(), '.view-tabs a[href="/acteurs/paysage"]'), 1, path);
-  }
+  const views = ['', '/paysage', '/graphe', '/tableau'].map((view) => `/acteurs${view}?kind=startup`);
+  for (const who of [team, world.visitor()])
+    for (const path of views) {
+      const { root } = await who.get(path);
+      const hrefs = (selector: string) => root.querySelectorAll(selector).map((one) => one.attrs['href']);
+      assert.deepEqual(hrefs('.view-switch a'), views);
+      assert.deepEqual(hrefs('.view-switch [aria-current]'), [path]);
+      assert.deepEqual(
+        hrefs('.filters-on a').map((href) => href?.replace('?perimetre=territoire', '')),
+        [path.split('?')[0]],
+      );
+      assert.equal(root.querySelectorAll('h1').length, 1, path);
+    }
 });
+
+story(
+  'the timeline’s address leads to it among the figures, with its filters and its table',
+  async (world) => {
+    const page = await world.visitor().get('/acteurs/chronologie?kind=startup');
+    assert.match(page.path, /^\/acteurs\/tableau\?kind=startup&perimetre=annuaire/);
+    for (const part of ['.picture', 'table', 'a[href="/acteurs/chronologie.csv?kind=startup"]'])
+      assert.ok(page.root.querySelector(`#chronologie ${part}`), part);
+  },
+);

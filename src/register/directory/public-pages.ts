@@ -38,11 +38,10 @@ export const directoryPages: PublicPages = {
       section: '/acteurs',
       title: { fr: 'Tableau de bord', en: 'Dashboard' },
       detail: {
-        fr: 'Emplois, levées de fonds, origine des entreprises (laboratoires, incubateurs) et taux de survie.',
-        en: 'Jobs, funding, origin of companies (laboratories, incubators) and survival rate.',
+        fr: 'Emplois, levées de fonds, origine des entreprises (laboratoires, incubateurs), taux de survie et chronologie.',
+        en: 'Jobs, funding, origin of companies (laboratories, incubators), survival rate and timeline.',
       },
     },
-    { path: '/acteurs/chronologie', section: '/acteurs', title: { fr: 'Chronologie', en: 'Timeline' } },
     {
       path: '/acteurs/graphe',
       section: '/acteurs',
@@ -79,6 +78,7 @@ export const directoryPages: PublicPages = {
   ],
   notIndexed: [
     '/acteurs/carte/couches',
+    '/acteurs/chronologie',
     '/acteurs/suggestions',
     '/territoire/ma-liste',
     '/territoire/mise-en-relation',

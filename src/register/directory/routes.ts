@@ -5,7 +5,7 @@ import type { Screen } from '#kit/http/visit.ts';
 import { showActivities } from './activities.page.tsx';
 import { showActors, showDirectoryFrame } from './list.page.tsx';
 import type { FindCohorts } from './marks.rules.ts';
-import { showFrame, showPicture, showPictureCsv, showPictureSvg } from './pictures.page.tsx';
+import { showFrame, showPicture, showPictureCsv, showPictureSvg, toTimeline } from './pictures.page.tsx';
 
 const steady = { steady: true } as const;
 const inTurn = createQueue();
@@ -13,7 +13,7 @@ const graphFrame = inTurn(showFrame);
 const frame: Screen = (visit) => (visit.params['picture'] === 'graphe' ? graphFrame : showFrame)(visit);
 
 export const directoryRoutes = (findCohorts: FindCohorts): Route[] => [
-  at('GET', '/acteurs/carte', everybody(), showPicture('map'), steady),
+  at('GET', '/acteurs/carte', everybody(), (visit) => showActors(visit, findCohorts), steady),
   at('GET', '/acteurs/carte.svg', everybody(), showPictureSvg('map'), steady),
   at('GET', '/acteurs/carte.csv', everybody(), showPictureCsv('map'), steady),
   at('GET', '/acteurs/paysage', everybody(), showPicture('landscape'), steady),
@@ -22,7 +22,7 @@ export const directoryRoutes = (findCohorts: FindCohorts): Route[] => [
   at('GET', '/acteurs/graphe', everybody(), inTurn(showPicture('graph')), steady),
   at('GET', '/acteurs/graphe.svg', everybody(), inTurn(showPictureSvg('graph')), steady),
   at('GET', '/acteurs/graphe.csv', everybody(), inTurn(showPictureCsv('graph')), steady),
-  at('GET', '/acteurs/chronologie', everybody(), showPicture('timeline'), steady),
+  at('GET', '/acteurs/chronologie', everybody(), toTimeline, steady),
   at('GET', '/acteurs/chronologie.svg', everybody(), showPictureSvg('timeline'), steady),
   at('GET', '/acteurs/chronologie.csv', everybody(), showPictureCsv('timeline'), steady),
   at('GET', '/acteurs/tableau', everybody(), showPicture('dashboard'), steady),

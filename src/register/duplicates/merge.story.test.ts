@@ -71,7 +71,7 @@ story(
     assert.match(values.text, /Minalogic Partenaires source directe .*Annuaire d’exemple 2025/);
 
     const found = await world.visitor().get('/acteurs?q=minalogic+partenaires');
-    assert.match(found.text, /Aller aux résultats \(1\)/);
+    assert.match(found.root.querySelector('.results-count')?.text ?? '', /^1\sorganisation/);
     assert.equal(found.root.querySelectorAll('a[href="/acteurs/minalogic"]').length, 1);
     assert.equal(
       (await lead.get('/territoire/a-traiter?origine=doublons')).text.includes('Minalogic Partenaires'),

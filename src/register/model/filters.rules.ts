@@ -37,7 +37,8 @@ export const sorts = [
 ] as const;
 /** The key of an own filter. An order by one that the territory does not show is the order of names. */
 export type FieldSort = 'ownKind' | 'stage' | 'member' | `col_${number}`;
-export type ActorSort = (typeof sorts)[number] | FieldSort;
+/** `leading` is the order of a page whose address names none. */
+export type ActorSort = (typeof sorts)[number] | FieldSort | 'leading';
 
 export function isFieldSort(text: string): text is FieldSort {
   return /^(?:ownKind|stage|member|col_\d{1,6})$/.test(text);
@@ -50,9 +51,9 @@ export interface ActorRequest {
   readonly page: number;
 }
 
-/** Without a search there is nothing to be near to: names in order. */
-export function defaultSort(filters: ActorFilters): ActorSort {
-  return filters.q === '' ? 'name' : 'relevance';
+/** An address leaves out the default orders, so that they follow its search. */
+export function isNamedSort(sort: ActorSort | undefined): sort is ActorSort {
+  return sort !== undefined && sort !== 'leading' && sort !== 'relevance';
 }
 
 /** The address's parameters for the filters that are neither the search nor a facet. */
@@ -103,7 +104,7 @@ export function filterParameters(filters: ActorFilters): [string, string][] {
 export function addressOf(path: string, request: Partial<ActorRequest>): string {
   const { filters = everyActor, page = 1 } = request;
   const query = new URLSearchParams(filterParameters(filters));
-  if (request.sort !== undefined && request.sort !== defaultSort(filters)) query.set('sort', request.sort);
+  if (isNamedSort(request.sort)) query.set('sort', request.sort);
   if (page > 1) query.set('page', String(page));
   const text = query.toString();
   return text === '' ? path : `${path}?${text}`;

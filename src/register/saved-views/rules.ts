@@ -16,7 +16,7 @@ export interface SavedRequest {
 
 /** Reads an address as a view keeps it: only what was understood; pages are not kept, an order is only for the list. */
 export function savedRequest(picture: Picture, params: URLSearchParams, today: string): SavedRequest {
-  const { request } = readFilters(params);
+  const { request } = readFilters(params, 'leading');
   const { filters, sort } = request;
   const extra = extraOf(picture, params, today);
   const path = picturePaths[picture];

@@ -93,16 +93,20 @@ export interface DirectorySearch {
   readonly undecided: (ActorList & { readonly filters: ActorFilters }) | null;
 }
 
-export async function searchDirectory(ctx: Reader, asked: ActorRequest): Promise<DirectorySearch> {
+export async function searchDirectory(
+  ctx: Reader,
+  asked: ActorRequest,
+  champions?: readonly string[],
+): Promise<DirectorySearch> {
   const read = await filtersInWords(ctx, asked.filters);
-  const sort = read?.q === '' && asked.sort === 'relevance' ? 'name' : asked.sort;
+  const sort = read?.q === '' && asked.sort === 'relevance' ? 'leading' : asked.sort;
   const request = { ...asked, sort, filters: read ?? asked.filters };
-  const list = await listActors(ctx, request);
+  const list = await listActors(ctx, request, champions);
   const isEnd = asked.filters.q !== '' && list.page === list.pages;
   const ranks = isEnd ? await partialRanks(ctx, asked.filters, read) : [];
   const filters = { ...request.filters, commune: undecidedAreas(request.filters.commune) };
   const isAsked = filters.commune.length > 0 && list.page === list.pages;
-  const undecided = isAsked ? await listActors(ctx, { ...request, filters, page: 1 }) : null;
+  const undecided = isAsked ? await listActors(ctx, { ...request, filters, page: 1 }, champions) : null;
   return {
     request,
     list,

@@ -7,7 +7,7 @@ import { latestOf } from '../figure-data/summary.rules.ts';
 import { type FigureFilters, figureLimits } from '../model/figure-filters.rules.ts';
 
 /** Public figures by actor rank: the latest headcount (a bracket's lower end), and the euros raised. An actor whose figure is unknown is absent. */
-type SortableFigures = Readonly<Record<'headcount' | 'raised', ReadonlyMap<number, number>>>;
+export type SortableFigures = Readonly<Record<'headcount' | 'raised', ReadonlyMap<number, number>>>;
 
 export async function sortableFigures(ctx: Reader): Promise<SortableFigures> {
   return sortableOf(await publicFigureRows(ctx));

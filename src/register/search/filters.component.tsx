@@ -4,6 +4,8 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { memoizedMarkup } from '#kit/cache/memoized-markup.ts';
 import { targetInPlace } from '#kit/http/embeds.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { HiddenFields } from '#kit/lists/hidden-fields.tsx';
+import { Icon } from '#kit/ui/icons/icon.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { aboutWords, listWords } from '../core/messages.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
@@ -14,171 +16,158 @@ import {
   type ActorRequest,
   addressOf,
   countFilters,
-  defaultSort,
+  everyActor,
   type Facet,
   facets,
+  isNamedSort,
   withoutFilter,
   withoutLimit,
 } from '../model/filters.rules.ts';
-import { type OwnFacet, ownFilterText } from '../model/own-filters.rules.ts';
-import type { Extra } from '../model/pictures.rules.ts';
+import { ownFilterText } from '../model/own-filters.rules.ts';
+import { addressWith, type Extra } from '../model/pictures.rules.ts';
 import { domainOfOwn } from '../model/subdomain.rules.ts';
 import { areaName } from '../places/search-areas.rules.ts';
 import type { ActorCounts, FacetValue } from './filters.queries.ts';
-import { matchWords, suggestWords } from './messages.ts';
+import { matchWords } from './messages.ts';
 import { OwnFacetFields } from './own-filters.component.tsx';
 import type { FilterNotice } from './read-filters.rules.ts';
 import { actorSuggestions } from './suggestions.component.ts';
-
-type SearchProps = { visit: Visit; typed: string; suggests: boolean; children?: ComponentChildren };
-
-/** The box where words are typed, and its button. `suggests`: scripts propose actors while somebody types. */
-export function SearchBox({ visit, typed, suggests, children }: SearchProps) {
-  const w = inLang(listWords, visit.lang);
-  const suggesting = suggests ? actorSuggestions(visit, 'profile') : {};
-  return (
-    <div class="search-box">
-      <div class="field">
-        <label for="q">{w.search}</label>
-        <p class="field-hint" id="q-hint">
-          {w.searchHint}
-        </p>
-        <input
-          id="q"
-          name="q"
-          type="search"
-          maxlength={100}
-          value={typed}
-          placeholder={children ? w.search : undefined}
-          aria-describedby="q-hint"
-          {...suggesting}
-        />
-      </div>
-      <button class="button" data-kind={visit.site.menu && 'secondary'} type="submit">
-        {w.searchButton}
-      </button>
-      {children}
-    </div>
-  );
-}
-
-const listAction = '/acteurs#resultats';
-/** What a visitor looks for. The others come last. */
-const mainFacets: readonly Facet[] = ['kind', 'domain', 'commune'];
-
-function isAboutNeeds({ key }: OwnFacet): boolean {
-  return key === 'need' || key === 'country';
-}
 
 type FormProps = {
   visit: Visit;
   request: ActorRequest;
   counts: ActorCounts;
-  /** The address that the form asks, and what must be asked with it; the list when it says nothing. */
-  action?: string | undefined;
+  /** What the page asks besides the filters. */
   extra?: Extra;
-  /** The results, shown between the search box and the facets. */
-  children?: ComponentChildren;
 };
 
-/** The search and the facets: one form sent by GET, so that a list can be kept as an address. Works without scripts. */
-export function FacetForm({ visit, request, counts, action = listAction, extra = [], children }: FormProps) {
+function SearchBox({ visit, request }: FormProps): VNode {
   const w = inLang(listWords, visit.lang);
-  const { filters, sort } = request;
-  const facetList = (facet: Facet): VNode => (
-    <FacetList
-      key={facet}
-      visit={visit}
-      facet={facet}
-      values={counts.facets[facet]}
-      chosen={filters[facet]}
-    />
-  );
-  const ownFields = (facet: OwnFacet): VNode => (
-    <OwnFacetFields key={facet.key} facet={facet} lang={visit.lang} />
-  );
-  const choices = (
-    <>
-      {counts.own.filter(isAboutNeeds).map(ownFields)}
-      {mainFacets.map(facetList)}
-      {counts.own.filter((facet) => !isAboutNeeds(facet)).map(ownFields)}
-      <FigureLimits visit={visit} filters={filters} />
-      {facets.filter((facet) => !mainFacets.includes(facet)).map(facetList)}
-      {extra.map(([name, value]) => (
-        <input key={`${name} ${value}`} type="hidden" name={name} value={value} />
-      ))}
-      {sort !== defaultSort(filters) && <input type="hidden" name="sort" value={sort} />}
-      <button class="button" data-kind="secondary" type="submit">
-        {w.filterButton}
+  return (
+    <div class="field">
+      <input
+        id="q"
+        name="q"
+        type="search"
+        maxlength={100}
+        value={request.filters.q}
+        placeholder={w.search}
+        aria-label={w.search}
+        {...(targetInPlace(visit.path) ? {} : actorSuggestions(visit, 'profile'))}
+      />
+      <button class="tool" type="submit">
+        <Icon name="search" />
+        <span class="visually-hidden">{w.searchButton}</span>
       </button>
-    </>
+    </div>
   );
+}
+
+const barFacets = ['domain', 'kind'] as const;
+
+/** The search and the filters of every view: one form sent by GET to the same page, which works without scripts. */
+export function FacetForm(props: FormProps): VNode {
+  const { visit, request, counts, extra = [] } = props;
+  const { lang } = visit;
+  const w = inLang(listWords, lang);
+  const { filters, sort } = request;
+  const listOf = (facet: Facet): ListProps => ({
+    visit,
+    facet,
+    values: counts.facets[facet],
+    chosen: filters[facet],
+  });
+  const offered = facets.filter(
+    (facet) => filters[facet].length > 0 || counts.facets[facet].some((one) => one.value !== unknownValue),
+  );
+  const folded = (facet: Facet): VNode | false =>
+    offered.includes(facet) && (
+      <details class="facet" open={filters[facet].length > 0}>
+        <summary>{w[facet]}</summary>
+        <FacetList {...listOf(facet)} />
+      </details>
+    );
   return (
     <form
-      class={children ? 'directory' : 'facets'}
+      class="filter-bar"
       method="get"
-      action={visit.href(action)}
+      action={visit.href(visit.path)}
       target={targetInPlace(visit.path)}
       aria-label={w.filters}
     >
-      <SearchBox visit={visit} typed={filters.q} suggests={action === listAction}>
-        {children && (
-          <>
-            <a href="#filtres" target={targetInPlace(visit.path)}>
-              {suggestWords.toFilters[visit.lang]}
-            </a>
-            <button class="button" data-kind="secondary" type="button" popovertarget="filtres">
-              {w.openFilters}
-            </button>
-          </>
-        )}
-      </SearchBox>
-      {children ? (
-        <div class="with-aside">
-          {children}
-          {/* A popover on narrow screens only, like the site's menu. */}
-          <div class="facets" id="filtres" popover="auto">
-            <button
-              class="button"
-              data-kind="quiet"
-              type="button"
-              popovertarget="filtres"
-              popovertargetaction="hide"
-            >
-              {w.closeFilters}
-            </button>
-            {choices}
-          </div>
-        </div>
-      ) : (
-        choices
-      )}
+      <SearchBox {...props} />
+      <div>
+        <FiltersOn {...props} />
+        {barFacets
+          .filter((facet) => offered.includes(facet))
+          .map((facet) => (
+            <FilterMenu key={facet} lang={lang} label={facet === 'kind' ? w.kindMenu : w[facet]}>
+              <FacetList {...listOf(facet)} />
+            </FilterMenu>
+          ))}
+        <FilterMenu lang={lang} label={w.sizeMenu}>
+          <FigureLimits visit={visit} filters={filters} />
+        </FilterMenu>
+        <FilterMenu lang={lang} label={w.moreMenu}>
+          {folded('commune')}
+          {folded('layer')}
+          {counts.own.map((facet) => (
+            <OwnFacetFields key={facet.key} facet={facet} lang={lang} />
+          ))}
+          {folded('inclusion')}
+        </FilterMenu>
+      </div>
+      <HiddenFields parameters={isNamedSort(sort) ? [...extra, ['sort', sort]] : extra} />
     </form>
+  );
+}
+
+type MenuProps = { label: string; children: ComponentChildren };
+
+/** A round button that unfolds a few fields. */
+export function PillMenu({ label, children }: MenuProps): VNode {
+  return (
+    <details class="menu no-print" name="menu">
+      <summary class="pill">
+        {label}
+        <Icon name="down" />
+      </summary>
+      <div class="filter-menu">{children}</div>
+    </details>
+  );
+}
+
+function FilterMenu({ lang, label, children }: MenuProps & { lang: Lang }): VNode {
+  return (
+    <PillMenu label={label}>
+      {children}
+      <button class="button" data-kind="secondary" type="submit">
+        {listWords.filterButton[lang]}
+      </button>
+    </PillMenu>
   );
 }
 
 function FigureLimits({ visit: { lang }, filters }: { visit: Visit; filters: ActorFilters }): VNode {
   const w = inLang(listWords, lang);
   return (
-    <details class="facet" open={figureLimits(filters).length > 0}>
-      <summary>{w.figures}</summary>
-      <div class="stack" data-gap="small">
-        <p class="field-hint">{w.figuresHint}</p>
-        {figureFilters.map((name) => (
-          <div key={name} class="field">
-            <label for={name}>{figureFilterLabels[name][lang]}</label>
-            <input
-              id={name}
-              name={name}
-              type="text"
-              inputmode="numeric"
-              maxlength={20}
-              value={filters[name] ?? ''}
-            />
-          </div>
-        ))}
-      </div>
-    </details>
+    <fieldset class="stack" data-gap="small">
+      <legend>{w.figures}</legend>
+      <p class="field-hint">{w.figuresHint}</p>
+      {figureFilters.map((name) => (
+        <div key={name} class="field">
+          <label for={name}>{figureFilterLabels[name][lang]}</label>
+          <input
+            id={name}
+            name={name}
+            type="text"
+            inputmode="numeric"
+            maxlength={20}
+            value={filters[name] ?? ''}
+          />
+        </div>
+      ))}
+    </fieldset>
   );
 }
 
@@ -215,51 +204,31 @@ function FacetBoxes({
 function FacetList({ visit, facet, values, chosen }: ListProps) {
   const { lang } = visit;
   const w = inLang(listWords, lang);
-  if (chosen.length === 0 && values.every((one) => one.value === unknownValue)) return null;
   const main =
     facet === 'domain' ? mainSectors(values, chosen, sectorsShownMax) : inReadingOrder(facet, values);
   const others =
     facet === 'domain' ? values.filter((one) => !main.includes(one)).sort((a, b) => b.count - a.count) : [];
-  const chosenHere = values.filter((one) => chosen.includes(one.value)).length;
   return (
-    <details class="facet" open={facet === 'kind' || chosenHere > 0}>
-      <summary>
-        {w[facet]}
-        {chosenHere > 0 && <span class="facet-count"> {w.chosen(chosenHere)}</span>}
-      </summary>
-      <fieldset>
-        <legend class="visually-hidden">{w[facet]}</legend>
-        <FacetBoxes visit={visit} facet={facet} isNested={facet === 'domain'} values={main} chosen={chosen} />
-        {others.length > 0 && (
-          <details>
-            <summary>{w.otherSectors(others.length)}</summary>
-            <FacetBoxes visit={visit} facet={facet} values={others} chosen={chosen} />
-          </details>
-        )}
-      </fieldset>
-    </details>
+    <fieldset>
+      <legend class="visually-hidden">{w[facet]}</legend>
+      <FacetBoxes visit={visit} facet={facet} isNested={facet === 'domain'} values={main} chosen={chosen} />
+      {others.length > 0 && (
+        <details>
+          <summary>{w.otherSectors(others.length)}</summary>
+          <FacetBoxes visit={visit} facet={facet} values={others} chosen={chosen} />
+        </details>
+      )}
+    </fieldset>
   );
 }
 
-const actorList = (request: Partial<ActorRequest>) => addressOf('/acteurs', request);
-
 /** What is on, each to be taken off by itself. */
-export function FiltersOn({
-  visit,
-  request,
-  counts,
-  addressOf = actorList,
-}: {
-  visit: Visit;
-  request: ActorRequest;
-  counts: ActorCounts;
-  /** Where other filters lead; the list when it says nothing. */
-  addressOf?: (request: Partial<ActorRequest>) => string;
-}) {
+function FiltersOn({ visit, request, counts, extra = [] }: FormProps): VNode | null {
   const { lang } = visit;
   const w = inLang(listWords, lang);
   const { filters, sort } = request;
-  const hrefOf = (left: ActorFilters) => visit.href(addressOf({ filters: left, sort }));
+  const hrefOf = (left: ActorFilters) =>
+    visit.href(addressWith(visit.path, left, isNamedSort(sort) ? [...extra, ['sort', sort]] : extra));
   const nameOf = namesIn(counts.facets);
   const on = [
     ...(filters.q === ''
@@ -274,7 +243,14 @@ export function FiltersOn({
     ...facets.flatMap((facet) =>
       filters[facet].map((value) => ({
         key: `${facet}-${value}`,
-        said: `${areaName(value) ? matchWords.place[lang] : w[facet]}${lang === 'fr' ? '\u00a0' : ''}: ${facetLabel(facet, value, nameOf(facet, value))[lang]}`,
+        said: (
+          <>
+            <span class={value === unknownValue ? undefined : 'visually-hidden'}>
+              {`${areaName(value) ? matchWords.place[lang] : w[facet]}${lang === 'fr' ? '\u00a0' : ''}: `}
+            </span>
+            {facetLabel(facet, value, nameOf(facet, value))[lang]}
+          </>
+        ),
         left: withoutFilter(filters, facet, value),
       })),
     ),
@@ -304,7 +280,7 @@ export function FiltersOn({
       ))}
       {on.length > 1 && (
         <li>
-          <a href={visit.href(addressOf({}))} target={targetInPlace(visit.path)}>
+          <a href={hrefOf(everyActor)} target={targetInPlace(visit.path)}>
             {w.removeAll}
           </a>
         </li>
@@ -370,7 +346,10 @@ export function EmptyList({ visit, request, counts, hint }: EmptyProps) {
           <ul>
             {steps.map((facet) => (
               <li key={facet}>
-                <a href={visit.href(addressOf('/acteurs', { filters: withoutFilter(filters, facet) }))}>
+                <a
+                  href={visit.href(addressOf(visit.path, { filters: withoutFilter(filters, facet) }))}
+                  target={targetInPlace(visit.path)}
+                >
                   {w.emptyWithout(
                     l[facet],
                     l.countLabel(counts.without[facet], formatNumber(counts.without[facet], lang)),
@@ -383,7 +362,12 @@ export function EmptyList({ visit, request, counts, hint }: EmptyProps) {
       )}
       {filters.q !== '' && !hint && <p>{w.emptySearch}</p>}
       <p>
-        <a class="button" data-kind="secondary" href={visit.href('/acteurs')}>
+        <a
+          class="button"
+          data-kind="secondary"
+          href={visit.href(visit.path)}
+          target={targetInPlace(visit.path)}
+        >
           {w.emptyAll}
         </a>
       </p>

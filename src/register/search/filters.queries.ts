@@ -32,7 +32,7 @@ export async function readCurrentFilters(
   ctx: Reader,
   params: URLSearchParams,
 ): Promise<ReturnType<typeof readFilters>> {
-  const asked = readFilters(params);
+  const asked = readFilters(params, 'leading');
   return {
     ...asked,
     request: { ...asked.request, filters: await withCurrentSectors(ctx, asked.request.filters) },
@@ -141,13 +141,18 @@ export interface Looking {
   readonly notices: readonly FilterNotice[];
 }
 
-/** Reads the filters of an address, the same for the list and for every picture. */
-export async function readLooking(ctx: Reader, params: URLSearchParams): Promise<Looking> {
+/** Reads the filters of an address, the same for the list and for every picture. A page also finds filters `inWords`. */
+export async function readLooking(
+  ctx: Reader,
+  params: URLSearchParams,
+  inWords?: (ctx: Reader, asked: ActorFilters) => Promise<ActorFilters | null>,
+): Promise<Looking> {
   const asked = await readCurrentFilters(ctx, params);
-  const own = await countOwnFacets(ctx, asked.request.filters);
-  const counts = readCounts(await matchedActors(ctx, asked.request.filters), asked.request.filters, own);
+  const filters = (await inWords?.(ctx, asked.request.filters)) ?? asked.request.filters;
+  const own = await countOwnFacets(ctx, filters);
+  const counts = readCounts(await matchedActors(ctx, filters), filters, own);
   return {
-    request: { ...asked.request, filters: withoutValues(asked.request.filters, counts.ignored), page: 1 },
+    request: { ...asked.request, filters: withoutValues(filters, counts.ignored), page: 1 },
     counts,
     notices: [...asked.notices, ...ignoredNotices(counts.ignored)],
   };

@@ -81,8 +81,9 @@ export interface ActorCards {
 export async function listActors(
   ctx: Reader,
   { filters, sort: askedSort, page: asked }: ActorRequest,
+  champions?: readonly string[],
 ): Promise<ActorList> {
-  const { sort, values } = await orderOf(ctx, askedSort);
+  const { sort, values } = await orderOf(ctx, askedSort, champions);
   const own = await withLinkedFacet(ctx, filters, await countOwnFacets(ctx, filters));
   const selection = await matchedActors(ctx, filters);
   const counts = readCounts(selection, filters, own);

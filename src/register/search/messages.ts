@@ -2,7 +2,6 @@ import { counted } from '#kit/base/grammar.ts';
 
 /** What is said of the suggestions under the search box, to who sees them and to who hears them. */
 export const suggestWords = {
-  toFilters: { fr: 'Aller aux filtres', en: 'Go to the filters' },
   list: { fr: 'Organisations proposées', en: 'Suggested organisations' },
   also: { fr: (name: string) => `aussi « ${name} »`, en: (name: string) => `also "${name}"` },
   noPlace: { fr: 'commune non connue', en: 'town not known' },
@@ -52,7 +51,6 @@ export const matchWords = {
     fr: (count: number) => (count < 2 ? `${count} résultat partiel` : `${count} résultats partiels`),
     en: (count: number) => (count === 1 ? '1 partial match' : `${count} partial matches`),
   },
-  toPartial: { fr: 'Aller aux résultats partiels', en: 'Go to the partial matches' },
   noFull: { fr: 'Aucun résultat ne répond à toute la recherche.', en: 'Nothing matches the whole search.' },
   wordsOnly: {
     fr: (typed: string) => `Chercher plutôt les mots « ${typed} »`,

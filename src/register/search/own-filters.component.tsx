@@ -20,7 +20,7 @@ export function OwnFacetFields({ facet, lang }: { facet: OwnFacet; lang: Lang })
     text: [[key, { fr: 'Contient', en: 'Contains' }[lang]]],
   }[input];
   return (
-    <details class="facet" open={key === 'need' || applied.length > 0}>
+    <details class="facet" open={applied.length > 0}>
       <summary>{label[lang]}</summary>
       <fieldset>
         <legend class="visually-hidden">{label[lang]}</legend>

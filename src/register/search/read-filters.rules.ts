@@ -6,7 +6,6 @@ import {
   type ActorFilters,
   type ActorRequest,
   type ActorSort,
-  defaultSort,
   type Facet,
   type FacetAsked,
   facets,
@@ -34,9 +33,12 @@ const pageMax = 100_000;
 
 /**
  * Reads a list's address. It comes from anywhere, so nothing is trusted: unknown values are ignored and told,
- * control characters (PostgreSQL refuses NUL) are spaces, lengths are capped.
+ * control characters (PostgreSQL refuses NUL) are spaces, lengths are capped. `usual` is the order without a search or a `sort`.
  */
-export function readFilters(params: URLSearchParams): { request: ActorRequest; notices: FilterNotice[] } {
+export function readFilters(
+  params: URLSearchParams,
+  usual: 'name' | 'leading' = 'name',
+): { request: ActorRequest; notices: FilterNotice[] } {
   const notices: FilterNotice[] = [];
   const typed = (params.get('q') ?? '').replace(/[\p{Cc}\p{Cf}\p{Cs}\s]+/gu, ' ').trim();
   if (typed.length > queryLengthMax) notices.push(notice('QUERY_CUT', null, typed));
@@ -49,7 +51,11 @@ export function readFilters(params: URLSearchParams): { request: ActorRequest; n
     q: typed.slice(0, queryLengthMax).trim(),
   } as ActorFilters;
   return {
-    request: { filters, sort: sortOf(params, filters, notices), page: pageOf(params, notices) },
+    request: {
+      filters,
+      sort: sortOf(params, notices) ?? (filters.q === '' ? usual : 'relevance'),
+      page: pageOf(params, notices),
+    },
     notices,
   };
 }
@@ -87,12 +93,11 @@ function isValueOf(facet: Facet, value: string): boolean {
   return /^(\d{5}|2[AB]\d{3})$/.test(value) || areaName(value) !== null;
 }
 
-function sortOf(params: URLSearchParams, filters: ActorFilters, notices: FilterNotice[]): ActorSort {
+function sortOf(params: URLSearchParams, notices: FilterNotice[]): ActorSort | undefined {
   const text = params.get('sort') ?? '';
   const sort = isFieldSort(text) ? text : sorts.find((one) => one === text);
   if (text !== '' && sort === undefined) notices.push(notice('SORT_UNKNOWN', null, text));
-  // Relevance to nothing is the order of names.
-  return sort === undefined || (sort === 'relevance' && filters.q === '') ? defaultSort(filters) : sort;
+  return sort === 'relevance' ? undefined : sort;
 }
 
 function pageOf(params: URLSearchParams, notices: FilterNotice[]): number {

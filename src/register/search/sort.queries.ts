@@ -8,7 +8,7 @@ import { stages } from '../figure-data/stage.rules.ts';
 import { type ActorSort, isFieldSort } from '../model/filters.rules.ts';
 import { ownFieldSaid } from '../model/subdomain.rules.ts';
 import { linkCounts } from '../search-index/queries.ts';
-import { sortableFigures } from './figure-filters.queries.ts';
+import { type SortableFigures, sortableFigures } from './figure-filters.queries.ts';
 import { publicFields } from './own-filters.queries.ts';
 import { valueRows } from './value-rows.queries.ts';
 
@@ -53,7 +53,37 @@ function comparisonOf(field: Field): Comparison {
   return (a, b) => alphabetical(text(a), text(b));
 }
 
-export async function orderOf(ctx: Reader, sort: ActorSort): Promise<Order> {
+/** Above any headcount, and above any amount in euros. */
+const tiers = { raised: 1e7, champion: 1e13 };
+
+/** Champions, then by funds raised, then start-ups and SMEs by headcount, then other kinds, then those that closed. */
+const leadingValues = memoize((rows: readonly ListedRow[]) =>
+  memoize(({ raised, headcount }: SortableFigures, championSlugs: string): SortValues => {
+    const champions = new Set(championSlugs.split(' '));
+    const values = new Map<number, number>();
+    for (const { rank, slug, kind, activeUntil } of rows) {
+      const euros = raised.get(rank);
+      const size = euros ? tiers.raised + euros : headcount.get(rank);
+      if (activeUntil !== null) values.set(rank, -3);
+      else if (champions.has(slug)) values.set(rank, tiers.champion + (size ?? 0));
+      else if (!euros && kind !== 'startup' && kind !== 'sme') values.set(rank, -2);
+      else if (size !== undefined) values.set(rank, size);
+    }
+    return values;
+  }),
+);
+
+/** `champions` are slugs. Only public figures give an order. */
+export async function orderOf(
+  ctx: Reader,
+  sort: ActorSort,
+  champions: readonly string[] = [],
+): Promise<Order> {
+  if (sort === 'leading')
+    return {
+      sort,
+      values: leadingValues(await listedRows(ctx))(await sortableFigures(ctx), champions.join(' ')),
+    };
   if (sort === 'headcount' || sort === 'raised') return { sort, values: (await sortableFigures(ctx))[sort] };
   if (sort === 'domain' || sort === 'commune') return { sort, values: byListed[sort](await listedRows(ctx)) };
   if (!isFieldSort(sort)) return { sort, values: sort === 'linked' ? await linkCounts(ctx) : new Map() };

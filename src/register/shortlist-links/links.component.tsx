@@ -15,7 +15,7 @@ export interface ShortlistVisit extends Visit {
 
 function offersShortlist(address: string): boolean {
   const path = address.replace(/[?#].*/s, '');
-  return path === '/acteurs' || path === '/champions' || isActorPath(path);
+  return ['/acteurs', '/acteurs/carte', '/champions'].includes(path) || isActorPath(path);
 }
 
 /** The same visit, whose links to the directory, the showcase and companies' pages carry this shortlist. */
@@ -66,6 +66,7 @@ export function ShortlistToggle({ visit, slug, name }: ToggleProps): VNode | nul
         href={withCompanies(address, slugs)}
         data-shortlist-add={isListed ? undefined : slug}
         data-shortlist-remove={isListed ? slug : undefined}
+        title={isListed ? w.remove : w.add}
         data-turbo-action="replace"
         data-keep-focus={undo ? undefined : ''}
       >

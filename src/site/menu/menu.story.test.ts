@@ -68,10 +68,10 @@ onPeople('an empty page answers, and enters the menus with its first content', a
   });
   await saveForm(lead, `${site}/acteurs/nouveau`, { name: 'Thau Aqua', kind: 'startup' });
   for (const path of ['/actualites', '/acteurs']) assert.ok((await listed()).includes(site + path), path);
-  const views = linksIn(await visitor.get(`${site}/acteurs`), '.view-tabs').map((one) =>
+  const views = linksIn(await visitor.get(`${site}/acteurs`), '.view-switch').map((one) =>
     one.split('/').at(-1),
   );
-  assert.deepEqual(views, ['acteurs', 'carte', 'paysage', 'tableau']);
+  assert.deepEqual(views, ['acteurs', 'paysage', 'graphe', 'tableau']);
 });
 
 onPeople('an upgraded site keeps the journal in its footer, with its address and logo', async (world) => {

@@ -63,15 +63,8 @@ export function SiteHeader({ visit }: { visit: Visit }): VNode {
       {(site.example || site.isCopy) && <DemoBanner visit={visit} />}
       <div class="site-header-bar">
         <Brand visit={visit} path={site.identity.home} />
-        <LanguageSwitch visit={visit} />
-        <button class="menu-button" type="button" popovertarget="site-menu">
-          Menu
-        </button>
         {/* A popover on narrow screens only: the style sheet keeps it in view on the others. */}
         <div class="site-menu" id="site-menu" popover="auto">
-          <div class="site-tools">
-            <SignInTools visit={visit} />
-          </div>
           <nav class="site-nav" aria-label={w.mainNav}>
             <ul>
               {site.nav.map((link) => (
@@ -88,8 +81,15 @@ export function SiteHeader({ visit }: { visit: Visit }): VNode {
             </ul>
           </nav>
           <SiteSearch visit={visit} />
+          <div class="site-tools">
+            <SignInTools visit={visit} />
+          </div>
           <ActingAs visit={visit} />
         </div>
+        <LanguageSwitch visit={visit} />
+        <button class="menu-button" type="button" popovertarget="site-menu">
+          Menu
+        </button>
       </div>
     </header>
   );
