@@ -52,6 +52,13 @@ const filters: readonly ApiParameter[] = [
     many(codesOf(inclusionReasons)),
     'member_of',
   ),
+  filter(
+    'tag',
+    'Mot-clé public, sans espace ni accent ; répétable',
+    'Public tag, without spaces or accents; may be repeated',
+    z.string(),
+    'deeptech',
+  ),
   filter('headcountMin', 'Effectif minimum', 'Minimum headcount', z.int().min(0), '10'),
   filter('headcountMax', 'Effectif maximum', 'Maximum headcount', z.int().min(0), '250'),
   filter(

@@ -4,7 +4,10 @@ import { ok, present } from '#kit/base/result.ts';
 import { addMonths } from '#kit/dates/calendar.ts';
 import { saveNote, upsertContacts } from '#register/contacts/actions.ts';
 import { storeFictitiousActors } from '#register/example/companies.example.ts';
+import { createColumn } from '#register/fields/create.actions.ts';
+import { writeFields } from '#register/fields/values.actions.ts';
 import { switchMorningMail } from '#register/follow-ups/actions.ts';
+import { tagLabel } from '#register/model/tags.rules.ts';
 import { needCell, needKey } from '#register/need-data/cells.rules.ts';
 import { readNeeds } from '#register/need-data/queries.ts';
 import { storeNeeds } from '#register/need-data/store.actions.ts';
@@ -40,6 +43,26 @@ export async function addNeeds(year: Year): Promise<number> {
       const stored = await readNeeds(writer, actorIds);
       const edits = needs.filter(({ actorId }) => !stored.get(actorId)?.needs.length);
       const cells = await storeNeeds(writer.db, edits, { mandateId: writer.acting.id, at: writer.at });
+      return { cells, detail: cells.length };
+    }),
+  );
+  return change.detail;
+}
+
+/** A public column, unless the team has one of that name. */
+export async function addTags(year: Year): Promise<number> {
+  const change = await saved(
+    runChange(actingOn(year, -9), 'example/year/tags', async (writer) => {
+      const column = await createColumn(
+        writer.db,
+        writer,
+        { label: tagLabel, type: 'text', public: true },
+        writer,
+      );
+      const edits = year.content.tags.flatMap(({ company, text }) =>
+        column.ok ? { actorId: companyId(company), key: column.value, value: text } : [],
+      );
+      const cells = await writeFields(writer.db, writer, edits, writer);
       return { cells, detail: cells.length };
     }),
   );

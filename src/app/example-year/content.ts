@@ -101,6 +101,7 @@ export interface YearContent {
   readonly reminder: { readonly title: string; readonly subject: Said; readonly body: Said };
   readonly introductions: readonly Introduction[];
   readonly needs: readonly Need[];
+  readonly tags: readonly { readonly company: string; readonly text: string }[];
   readonly notes: readonly Note[];
   readonly labels: readonly Label[];
   readonly report: Settings;

@@ -106,6 +106,7 @@ async function assertPublicPages(world: World): Promise<void> {
   const raising = await visitor.get('/en/acteurs?q=robotics&need=investors');
   raising.shows('Robotisère (fictive)', 'Sarclune (fictive)', 'Galerobo (fictive)');
   (await visitor.get('/acteurs?need=investors')).lacks('Cryptorelle (fictive)');
+  (await visitor.get('/acteurs?q=deep+tech')).shows('8 organisations', 'Lumivane (fictive)');
   const show = await visitor.follow(await visitor.get('/en'), 'Tokyo Deep Tech Show (fictitious)');
   assert.equal(show.root.querySelectorAll('.delegate').length, 6);
   assert.ok(

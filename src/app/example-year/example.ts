@@ -8,7 +8,7 @@ import { prepareOwnTerritory } from '#network/example/example.ts';
 import { waitingWorkSubject } from '#people/core/demo.rules.ts';
 import { findScopeBySlug } from '#people/public.ts';
 import { companiesById } from '#register/public.ts';
-import { addCompanies, addNeeds, addNotes } from './companies.example.ts';
+import { addCompanies, addNeeds, addNotes, addTags } from './companies.example.ts';
 import { readContent, type YearContent } from './content.ts';
 import { addDelegation, addPressContact } from './delegation.example.ts';
 import { addEvents } from './events.example.ts';
@@ -29,7 +29,7 @@ function writing(add: (year: Year) => Promise<number>): PreparePart {
 
 /** In order. */
 const parts: Readonly<Record<string, PreparePart>> = {
-  companies: writing(addCompanies),
+  companies: writing(async (year) => (await addCompanies(year)) + (await addTags(year))),
   members: writing(addMembers),
   events: writing(addEvents),
   survey: writing(addSurvey),

@@ -31,7 +31,7 @@ import { askLaterRefusals } from './changes/mail-refusals.queries.ts';
 import { isPublicFile, withOwnSlugsOnly, withPublicSources } from './changes/other-site.rules.ts';
 import { faultsOf } from './choice-faults.messages.ts';
 import { actorsTargetOf, rowsOfFile, thisYear } from './choices.actions.ts';
-import { draftChoices, type EarlierChoices, earlierChoices } from './choices.queries.ts';
+import { draftChoices, type EarlierChoices, earlierChoices, publishedTagColumns } from './choices.queries.ts';
 import { type AskedReading, proposeChoices, repeatsCompanies } from './choices.rules.ts';
 import { askAboutDues } from './dues/questions.page.ts';
 import { firstFactsChoices } from './facts/first-choices.rules.ts';
@@ -185,6 +185,7 @@ async function firstReview(visit: Visit, draft: Draft, file: ChosenFile, follows
     target,
     follows,
     records: file.sheet.unpacked?.records,
+    reserved: citesPublicSource(draft.one.source) ? [] : await publishedTagColumns(visit.ctx),
     isListed,
   });
   const choices = isPublicFile(suggested)
@@ -213,7 +214,8 @@ function postedReview(visit: Visit, draft: Draft, file: ChosenFile, form: Form):
 function unseenFaults({ questions }: Review): ChoiceFault[] {
   return questions.asked
     .filter(
-      ({ name, isSuggested }) => isSuggested && /^(?:kind$|year-|dues-|linkTargets-|visibility)/.test(name),
+      ({ name, isSuggested }) =>
+        isSuggested && /^(?:kind$|tags$|year-|dues-|linkTargets-|visibility)/.test(name),
     )
     .map(({ name }) => questionFault(name));
 }

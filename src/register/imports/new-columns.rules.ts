@@ -27,6 +27,7 @@ import { readLayer } from '../model/taxonomy.rules.ts';
 import { isGroupHeading } from '../table/groups/rules.ts';
 import { columnType, holdsNumbers, unitOf } from './column-types.rules.ts';
 import { raisedField, raisedToDateField } from './column-values.rules.ts';
+import { ownOf } from './own-columns.rules.ts';
 import type { PlacedColumn } from './places/columns.rules.ts';
 import { isHeaderAgain } from './plan-import.rules.ts';
 import { holdsLargeAmounts } from './proposals/amount-columns.rules.ts';
@@ -67,6 +68,8 @@ export interface ListContext {
   readonly follows?: Choices | undefined;
   /** The columns of records, whose keys have their own columns. */
   readonly records?: readonly number[] | undefined;
+  /** The keys of own columns that are not suggested for this file, unless it is an export. */
+  readonly reserved?: readonly string[];
   isListed(name: string): boolean;
 }
 
@@ -205,7 +208,11 @@ export async function withPrivateColumns(
   const rows = await dataRows(choices, all);
   const nameAt = choices.columns.findIndex(({ field }) => field === 'name');
   const names = cellsOf(rows, nameAt);
-  const taken = new Set(choices.columns.map(({ field }) => field));
+  const isExport = choices.columns.some(({ field }) => field === 'version');
+  const reserved = target.fields
+    .map(({ name }): string | null => name)
+    .filter((name) => !isExport && context.reserved?.includes(ownOf(name)?.key ?? ''));
+  const taken = new Set([...choices.columns.map(({ field }) => field), ...reserved]);
   const inEarlierColumn = (column: ColumnChoice): ColumnChoice | undefined => {
     const { index, heading, keep } = column;
     const field = createdFor(column, target, taken, cellsOf(rows, index));
@@ -215,6 +222,7 @@ export async function withPrivateColumns(
   const read = await mapWithPauses(choices.columns, async (column): Promise<ColumnChoice> => {
     const { index, heading, field } = column;
     if (context.records?.includes(index)) return { index, heading, field: null };
+    if (reserved.includes(field)) return inEarlierColumn(column) ?? asPrivate(column, cellsOf(rows, index));
     if (isTotems(column, choices) || (field?.startsWith('column:') && !field.endsWith(':new'))) return column;
     const cells = cellsOf(rows, index);
     const last = follows?.columns.find((one) => headingKey(one.heading) === headingKey(heading));

@@ -101,7 +101,13 @@ export async function createOwn(
       const created = await createColumn(
         tx,
         scope,
-        { label: field.label, type: field.type, choices: newChoices, hidden: true },
+        {
+          label: field.label,
+          type: field.type,
+          choices: newChoices,
+          hidden: true,
+          public: from.own?.isPublic === true,
+        },
         author,
       );
       assert(created.ok, 'a new column was given a free name');

@@ -451,8 +451,8 @@ export interface MappedColumn {
    * or it gives the town where no other column does.
    */
   readonly placeRole?: 'international' | 'area' | 'country' | 'fallback' | undefined;
-  /** Set where it fills one of the territory's own columns. The key is null until the import creates it. */
-  readonly own?: { readonly type: FieldType; readonly key: string | null };
+  /** Set where it fills one of the territory's own columns. The key is null until the import creates it, private unless `isPublic`. */
+  readonly own?: { readonly type: FieldType; readonly key: string | null; readonly isPublic?: boolean };
   /** Set where it gives the row's membership, as this field of the import of members. Its own field is then null. */
   readonly dues?: string | undefined;
   /** The currency sign or percent sign of an own column of numbers. A new column has it in its name. */

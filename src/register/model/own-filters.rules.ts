@@ -1,6 +1,6 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 
-/** A parameter of the list's address and its value: `ownKind`, `local`, `member`, `stage`, `need`, `country`, `linkedTo`, `col_3`, or for a number or a date `col_3.min` and `col_3.max`. */
+/** A parameter of the list's address and its value: `ownKind`, `local`, `member`, `stage`, `need`, `country`, `tag`, `linkedTo`, `col_3`, or for a number or a date `col_3.min` and `col_3.max`. */
 export type OwnFilter = readonly [name: string, value: string];
 
 /** One of the territory's public columns, or its own kinds, as the list offers it. */
@@ -28,7 +28,7 @@ export const boundWords: Readonly<Record<'min' | 'max', Said>> = {
 export function readOwnFilters(params: URLSearchParams): OwnFilter[] {
   return [...params]
     .filter(([name]) =>
-      /^(?:ownKind|local|member|stage|need|country|linkedTo|notDomain|col_\d{1,6}(?:\.m(?:in|ax))?)$/.test(
+      /^(?:ownKind|local|member|stage|need|country|tag|linkedTo|notDomain|col_\d{1,6}(?:\.m(?:in|ax))?)$/.test(
         name,
       ),
     )

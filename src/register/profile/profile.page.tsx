@@ -31,6 +31,7 @@ import { territoryUrl } from '../core/territory.page.ts';
 import { MergeHistory, MergeNotice } from '../duplicates/history.component.tsx';
 import { mergeHistory } from '../duplicates/merges.queries.ts';
 import { editWords } from '../editing/messages.ts';
+import { ownField } from '../fields/describe.rules.ts';
 import type { StoredActor } from '../fields/field.rules.ts';
 import { ownFields, storedActors } from '../fields/queries.ts';
 import type { FactsByType } from '../figure-data/fact.rules.ts';
@@ -44,6 +45,7 @@ import { logoPath } from '../logos/rules.ts';
 import { ActorUnitsSection, unitsJson } from '../matching/units.component.tsx';
 import { actorUnits } from '../matching/units.queries.ts';
 import { memberBadges } from '../memberships/queries.ts';
+import { holdsTags, tagKey, tagLabel, tagsIn } from '../model/tags.rules.ts';
 import { publicPurchases } from '../need-data/purchase.queries.ts';
 import { publicNeeds } from '../need-data/queries.ts';
 import { PublicNeeds } from '../needs/list.component.tsx';
@@ -258,10 +260,17 @@ async function teamSection(
   );
 }
 
-/** The values of the territory's public columns. */
-async function publicColumns(visit: Visit, stored: StoredActor | undefined): Promise<VNode | null> {
-  const fields = (await ownFields(visit.ctx)).filter((field) => field.public);
-  if (!stored) return null;
+/** The values of the territory's public columns. Those that hold tags make one line. */
+async function publicColumns(visit: Visit, actor: StoredActor | undefined): Promise<VNode | null> {
+  const all = (await ownFields(visit.ctx)).filter((field) => field.public);
+  if (!actor) return null;
+  const tagged = all.filter(({ label, type }) => holdsTags(label.fr, type));
+  const tags = tagsIn(tagged.map((field) => field.show(actor.values[field.key] ?? null, visit.lang)));
+  const stored = { ...actor, values: { ...actor.values, [tagKey]: [...tags.values()].join(', ') || null } };
+  const fields = [
+    ownField({ key: tagKey, label: tagLabel, type: 'text', choices: [], public: true }),
+    ...all.filter((field) => !tagged.includes(field)),
+  ];
   const title = panelWords.ownColumns[visit.lang];
   return (
     <FieldsBlock visit={visit} title={title} level="h2" stored={stored} fields={fields} isEditable={false} />

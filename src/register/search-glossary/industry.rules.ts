@@ -1,5 +1,6 @@
 export const industry: string = `
 industrie, industriel = industry, industrial > factory, manufacturing
+deep tech, deeptech = deep tech, deeptech
 usine = factory > industrial, manufacturing
 fabrication, fabricant, fabriquer, constructeur = manufacturing, manufacturer, manufacture, maker > production
 production, producteur, produire = production, producer, produce > manufacturing

@@ -6,6 +6,7 @@ import { facetNames } from '../actors/subdomains.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { domains, nameOf } from '../core/vocabulary.rules.ts';
 import { type ActorFilters, type ActorRequest, everyActor } from '../model/filters.rules.ts';
+import { deepTech, tagKey } from '../model/tags.rules.ts';
 import { undecidedAreas } from '../places/search-areas.rules.ts';
 import { searchIndex } from '../search-index/queries.ts';
 import { selectActors } from '../search-index/select-actors.rules.ts';
@@ -16,10 +17,12 @@ import {
   readFilterWords,
   sectorFilterNames,
   stageFilterNames,
+  tagFilterNames,
 } from './filter-words.rules.ts';
 import { matchedActors } from './filters.queries.ts';
 import { type ActorCards, type ActorList, cardsOf, listActors } from './list.queries.ts';
 import { placeFilterNames } from './place-words.rules.ts';
+import { publicTags } from './value-rows.queries.ts';
 
 /** Few writes change the towns, and there may be thousands. */
 const recentTowns = recentResults<FilterNames>(8);
@@ -48,6 +51,7 @@ async function offeredFilters(ctx: Reader, { own = [], ...filters }: ActorFilter
   return [
     ...(isFree('need') ? [needFilterNames] : []),
     ...(isFree('stage') ? [stageFilterNames] : []),
+    ...(isFree(tagKey) && (await publicTags(ctx)).names.has(deepTech.code) ? [tagFilterNames] : []),
     ...(filters.domain.length === 0 ? [names.domain] : []),
     ...(filters.commune.length === 0 ? [names.commune] : []),
   ];

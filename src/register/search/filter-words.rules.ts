@@ -1,6 +1,7 @@
 // Finds the filters that a search names: « robotique Grenoble série A », "raising, health".
 import type { Said } from '#kit/base/i18n.ts';
 import type { Stage } from '../figure-data/stage.rules.ts';
+import { deepTech } from '../model/tags.rules.ts';
 import { type NeedKind, needKinds } from '../need-data/need.rules.ts';
 import { areaName } from '../places/search-areas.rules.ts';
 import { isInGlossary, lookUp } from '../search-index/glossary.rules.ts';
@@ -8,7 +9,7 @@ import { withoutFraming } from '../search-index/query.rules.ts';
 import { isJoining, sectorNames, tellingWords, wordsOf } from '../search-index/words.rules.ts';
 
 export interface NamedFilter {
-  readonly name: 'commune' | 'domain' | 'stage' | 'need';
+  readonly name: 'commune' | 'domain' | 'stage' | 'need' | 'tag';
   readonly value: string;
 }
 
@@ -55,6 +56,10 @@ export const stageFilterNames: FilterNames = namesOf(
   'stage',
   Object.entries(stagePhrases).map(([stage, phrases]) => [stage, phrases.split(',')]),
 );
+
+export const tagFilterNames: FilterNames = namesOf('tag', [
+  [deepTech.code, ['deep tech', 'deep techs', 'deeptech', 'deeptechs', 'deep technology']],
+]);
 
 export function townFilterNames(towns: readonly (readonly [value: string, name: string])[]): FilterNames {
   return namesOf(
@@ -138,6 +143,7 @@ export function readFilterWords(typed: string, offered: readonly FilterNames[]):
   const applied = spans.filter(({ text, words, filters }, at) => {
     const [name, before, after] = [filters[0]?.name, spans[at - 1], spans[at + 1]];
     if (name === undefined) return false;
+    if (name === 'tag') return true;
     if (name === 'domain') {
       // In « logiciel de paie », the word describes the product. Many companies that match it are in another sector, or in none.
       const isAlone = [before, after].every((one) => !one || isComma(one));

@@ -26,6 +26,7 @@ import {
 import { ownFilterText } from '../model/own-filters.rules.ts';
 import { addressWith, type Extra } from '../model/pictures.rules.ts';
 import { domainOfOwn } from '../model/subdomain.rules.ts';
+import { deepTech, tagKey } from '../model/tags.rules.ts';
 import { areaName } from '../places/search-areas.rules.ts';
 import type { ActorCounts, FacetValue } from './filters.queries.ts';
 import { matchWords } from './messages.ts';
@@ -63,6 +64,24 @@ function SearchBox({ visit, request }: FormProps): VNode {
   );
 }
 
+/** In one tap, until a tag is chosen. */
+function DeepTechLink(props: FormProps): VNode | null {
+  const { visit, request, counts } = props;
+  const tags = counts.own.find(({ key }) => key === tagKey);
+  if (tags?.applied.length !== 0 || !tags.choices.some(({ code }) => code === deepTech.code)) return null;
+  const own = [...(request.filters.own ?? []), [tagKey, deepTech.code] as const];
+  return (
+    <a class="pill" href={hrefWith(props, { ...request.filters, own })} target={targetInPlace(visit.path)}>
+      {deepTech.label[visit.lang]}
+    </a>
+  );
+}
+
+/** The same view, with other filters. */
+function hrefWith({ visit, request: { sort }, extra = [] }: FormProps, filters: ActorFilters): string {
+  return visit.href(addressWith(visit.path, filters, isNamedSort(sort) ? [...extra, ['sort', sort]] : extra));
+}
+
 const barFacets = ['domain', 'kind'] as const;
 
 /** The search and the filters of every view: one form sent by GET to the same page, which works without scripts. */
@@ -98,6 +117,7 @@ export function FacetForm(props: FormProps): VNode {
       <SearchBox {...props} />
       <div>
         <FiltersOn {...props} />
+        <DeepTechLink {...props} />
         {barFacets
           .filter((facet) => offered.includes(facet))
           .map((facet) => (
@@ -223,12 +243,12 @@ function FacetList({ visit, facet, values, chosen }: ListProps) {
 }
 
 /** What is on, each to be taken off by itself. */
-function FiltersOn({ visit, request, counts, extra = [] }: FormProps): VNode | null {
+function FiltersOn(props: FormProps): VNode | null {
+  const { visit, request, counts } = props;
   const { lang } = visit;
   const w = inLang(listWords, lang);
-  const { filters, sort } = request;
-  const hrefOf = (left: ActorFilters) =>
-    visit.href(addressWith(visit.path, left, isNamedSort(sort) ? [...extra, ['sort', sort]] : extra));
+  const { filters } = request;
+  const hrefOf = (left: ActorFilters): string => hrefWith(props, left);
   const nameOf = namesIn(counts.facets);
   const on = [
     ...(filters.q === ''

@@ -1,4 +1,5 @@
 import { sql } from 'kysely';
+import { memoize } from '#kit/base/memoize.ts';
 import { plainText } from '#kit/base/text.ts';
 import { isOrdered, meets } from '#kit/fields/condition.ts';
 import { type CellValue, valueList } from '#kit/fields/field.ts';
@@ -21,12 +22,14 @@ import {
   type OwnFacet,
   type OwnFilter,
 } from '../model/own-filters.rules.ts';
+import { deepTech, holdsTags, tagKey, tagLabel } from '../model/tags.rules.ts';
 import { isDomain } from '../model/taxonomy.rules.ts';
 import { countryChoices } from '../need-data/cells.rules.ts';
 import { needFilterLabels, needKinds, needLabels } from '../need-data/need.rules.ts';
 import { currentNeeds } from '../need-data/queries.ts';
 import { askedOrganisations } from './linked.queries.ts';
-import { stagesByRank, type ValuesRow, valueRows } from './value-rows.queries.ts';
+import type { PublicTags, ValuesRow } from './tags.rules.ts';
+import { publicTags, stagesByRank, valueRows } from './value-rows.queries.ts';
 
 const stageField: Field = {
   ...shippedField('kind'),
@@ -49,8 +52,31 @@ const localField: Field = {
   choices: [{ code: 'yes', label: { fr: 'Dans le territoire', en: 'In the territory' }, parent: null }],
 };
 
+const tagField = memoize(({ names }: PublicTags): Field => {
+  const others = [...names].filter(([code]) => code !== deepTech.code);
+  const choices = [deepTech, ...others.map(([code, name]) => ({ code, label: { fr: name, en: name } }))];
+  return {
+    ...stageField,
+    key: tagKey,
+    label: tagLabel,
+    choices: choices.map((one) => ({ ...one, parent: null })),
+  };
+});
+
+const tagsOfferedMax = 30;
+
+/** The most frequent, with deep tech and those that are on. */
+function offeredTags(choices: OwnFacet['choices'], applied: readonly OwnFilter[]): OwnFacet['choices'] {
+  return choices
+    .toSorted((a, b) => b.count - a.count)
+    .filter(
+      ({ code }, rank) =>
+        rank < tagsOfferedMax || code === deepTech.code || applied.some(([, value]) => value === code),
+    );
+}
+
 /**
- * The directory is the same for everybody, so it filters on public columns only, even for the team. Needs and stages are offered once
+ * The directory is the same for everybody, so it filters on public columns only, even for the team. Needs, stages and tags are offered once
  * somebody has one. If they are `asked` for before, they find nobody.
  */
 export async function publicFields(ctx: Reader, asked: readonly OwnFilter[] = []): Promise<Field[]> {
@@ -58,6 +84,7 @@ export async function publicFields(ctx: Reader, asked: readonly OwnFilter[] = []
   const isAsked = (...keys: string[]): boolean => asked.some(([name]) => keys.includes(name));
   const hasNeeds = isAsked('need', 'country') || (await currentNeeds(ctx)).length > 0;
   const hasStages = isAsked('stage') || (await stagesByRank(ctx)).size > 0;
+  const tags = await publicTags(ctx);
   const needs = hasNeeds
     ? [
         needField,
@@ -67,6 +94,7 @@ export async function publicFields(ctx: Reader, asked: readonly OwnFilter[] = []
   return [
     ...(isAsked(localKey) ? [localField] : []),
     ...needs,
+    ...(isAsked(tagKey) || tags.names.size > 0 ? [tagField(tags)] : []),
     ...kinds,
     ...(hasStages ? [stageField] : []),
     ...others,
@@ -185,7 +213,11 @@ export async function ownFacets(
   if (filters.length === 0) return [];
   const ranks = new Set(await ranksOf());
   const rows = (await valueRows(ctx, asked)).filter((row) => ranks.has(row.rank));
-  return filters.map(({ field, applied }) => {
+  // One filter stands for all the columns of tags.
+  const offered = filters.filter(
+    ({ field, applied }) => applied.length > 0 || !(field.own && holdsTags(field.label.fr, field.type)),
+  );
+  return offered.map(({ field, applied }) => {
     const { key, label } = field;
     const counts = new Map<string, number>();
     for (const row of field.choices.length > 0 ? rows : [])
@@ -198,7 +230,7 @@ export async function ownFacets(
       key,
       label,
       input: field.choices.length > 0 ? 'choices' : isOrdered(field) ? 'range' : 'text',
-      choices,
+      choices: key === tagKey ? offeredTags(choices, applied) : choices,
       applied,
     };
   });

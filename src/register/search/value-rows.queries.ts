@@ -2,10 +2,13 @@
 
 import { sql } from 'kysely';
 import { memoize } from '#kit/base/memoize.ts';
-import { type CellValue, valueList } from '#kit/fields/field.ts';
+import { valueList } from '#kit/fields/field.ts';
+import { ownKinds } from '../actors/own-kinds.queries.ts';
 import { cachedRows, keptDuringEdits } from '../core/cache.queries.ts';
 import { type ListedRow, listedRows } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
+import { shippedField } from '../fields/describe.rules.ts';
+import type { Field } from '../fields/field.rules.ts';
 import { ownFields } from '../fields/queries.ts';
 import { type FiguresRow, publicFigureRows } from '../figure-data/cache.queries.ts';
 import { declaredStageKey, furthestStage, type Stage, stageOf } from '../figure-data/stage.rules.ts';
@@ -14,12 +17,7 @@ import { linkedKey, notDomainKey, type OwnFilter } from '../model/own-filters.ru
 import { type ActorNeeds, currentNeeds } from '../need-data/queries.ts';
 import { localRows } from '../places/local-rows.queries.ts';
 import { askedOrganisations, type LinkedOrganisation } from './linked.queries.ts';
-
-export interface ValuesRow {
-  readonly id: string;
-  readonly rank: number;
-  readonly values: Readonly<Record<string, CellValue>>;
-}
+import { type PublicTags, publicTagsOf, type ValuesRow } from './tags.rules.ts';
 
 /** The own values that have these keys, and the membership that the public sees. */
 const storedRows = cachedRows(
@@ -42,6 +40,21 @@ const publicKeys = keptDuringEdits(async (ctx) => [
   'kind',
   ...(await ownFields(ctx)).filter((field) => field.public).map((field) => field.key),
 ]);
+
+const tagSources = keptDuringEdits(
+  async (ctx): Promise<Field[]> => [
+    { ...shippedField('kind'), key: 'ownKind', choices: await ownKinds(ctx) },
+    ...(await ownFields(ctx)).filter((field) => field.public),
+  ],
+);
+
+const tagsOf = memoize((listed: readonly ListedRow[]) =>
+  memoize((stored: Rows, fields: readonly Field[]): PublicTags => publicTagsOf(listed, stored, fields)),
+);
+
+export async function publicTags(ctx: Reader): Promise<PublicTags> {
+  return tagsOf(await listedRows(ctx))(await storedRows(ctx, await publicKeys(ctx)), await tagSources(ctx));
+}
 
 const valuesByStage = new Map<Stage | null, ValuesRow['values']>();
 
@@ -143,7 +156,8 @@ const linkedValues = memoize((organisations: readonly LinkedOrganisation[]): Row
 export async function valueRows(ctx: Reader, asked: readonly OwnFilter[] = []): Promise<Rows> {
   const stored = await storedRows(ctx, await publicKeys(ctx));
   const staged = stageRows(roundStages(await publicFigureRows(ctx)), await declaredStageRows(ctx));
-  const usual = joined(joined(stored)(staged))(needValues(await currentNeeds(ctx)));
+  const tagged = joined(joined(stored)(staged))((await publicTags(ctx)).rows);
+  const usual = joined(tagged)(needValues(await currentNeeds(ctx)));
   const linked = joined(usual)(linkedValues(await askedOrganisations(ctx, asked)));
   const hasSectors = asked.some(([name]) => name === notDomainKey);
   const rows = hasSectors ? joined(linked)(sectorValues(await listedRows(ctx))) : linked;

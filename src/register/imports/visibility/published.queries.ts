@@ -36,7 +36,8 @@ const unpublishedFields = /^(?:contact_|address$|postcode$|department$|slug$|ver
 
 function isPublic({ field, figure, own }: MappedColumn, fields: readonly Field[]): boolean {
   if (figure) return !figure.confidential;
-  if (own) return fields.some((one) => one.key === own.key && one.public);
+  if (own)
+    return own.key === null ? own.isPublic === true : fields.some((one) => one.key === own.key && one.public);
   return field !== null && !unpublishedFields.test(field);
 }
 

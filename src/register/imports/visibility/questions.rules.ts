@@ -1,4 +1,4 @@
-// Asks what a file makes public: its organisations, and its accounts.
+// Asks what a file makes public: its organisations, its tags and its accounts.
 
 import { counted } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
@@ -11,10 +11,12 @@ import { type ColumnChoice, fieldOf, type ImportTarget } from '#kit/imports/targ
 import { chosenValue } from '#kit/imports/values.ts';
 import { isAccounts } from '../../figure-data/fact.rules.ts';
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
+import { holdsTags } from '../../model/tags.rules.ts';
 import { raisedField, raisedToDateField } from '../column-values.rules.ts';
 import { isDuesColumn } from '../dues/columns.rules.ts';
 import { factsTarget, isFactType, readTypeOrKind } from '../facts-target.rules.ts';
 import { dataRows } from '../new-columns.rules.ts';
+import { ownOf } from '../own-columns.rules.ts';
 import { noYear } from '../proposals/figure-years.rules.ts';
 import {
   hasUnknownStatus,
@@ -59,6 +61,11 @@ const words = {
     fr: 'Les chiffres déjà enregistrés ne changent pas. Vous pourrez modifier ce choix dans le tableau, pour une sélection.',
     en: 'Figures that are already stored do not change. You can change this choice later in the table, for a selection.',
   },
+  tags: { fr: 'Qui peut voir les mots-clés de cette liste ?', en: 'Who can see this list’s tags?' },
+  tagsHint: (headings: string): Said => ({
+    fr: `Colonnes à créer : ${headings}. Publics, ils servent à chercher et à filtrer dans l’annuaire.`,
+    en: `New columns: ${headings}. Public tags can be searched and filtered in the directory.`,
+  }),
   confidential: { fr: 'L’équipe seulement (confidentiel)', en: 'Only the team (confidential)' },
   published: { fr: 'Tout le monde (public)', en: 'Everyone (public)' },
 } as const;
@@ -149,8 +156,29 @@ function holdsAccounts({ target, choices: { columns, answers }, rows }: Review):
   return !answers['confidential'] && (named.some(isOfAccounts) || columns.some(namesAccounts));
 }
 
+function isNewTags({ heading, field }: Pick<ColumnChoice, 'heading' | 'field'>): boolean {
+  const own = ownOf(field);
+  return own?.key === null && holdsTags(heading, own.type);
+}
+
+function askTags({ choices, questions }: Review): void {
+  const columns = choices.columns.filter(isNewTags);
+  if (columns.length === 0) return;
+  questions.ask({
+    name: 'tags',
+    label: words.tags,
+    hint: words.tagsHint(columns.map(columnName).join(', ')),
+    options: [
+      { value: 'public', label: words.published },
+      { value: 'team', label: words.team },
+    ],
+    suggested: 'public',
+  });
+}
+
 export async function askVisibility(review: Review, isPublicSource: boolean): Promise<void> {
   if (review.target !== factsTarget) await askCompanies(review, isPublicSource);
+  if (review.target !== factsTarget && isPublicSource) askTags(review);
   if (!holdsAccounts(review)) return;
   review.questions.ask({
     name: 'accounts',
@@ -171,7 +199,11 @@ export function withVisibility(
 ): MappedColumn[] {
   const { answers } = choices;
   return columns.map((column) => {
-    const { index, field, figure } = column;
+    const { index, field, figure, own } = column;
+    const chosen = choices.columns[index];
+    const isPublicTags = own && chosen && answers['tags'] === 'public' && isNewTags(chosen);
+    if (isPublicTags && answers['visibility'] !== `column-${index}`)
+      return { ...column, own: { ...own, isPublic: true } };
     const isAmount = isAccountsColumn(target, choices.columns[index] ?? { field: null });
     if (figure && isAmount && answers['accounts'] === 'confidential')
       return { ...column, figure: { ...figure, confidential: true } };

@@ -1,0 +1,80 @@
+import assert from 'node:assert/strict';
+import {
+  beginImport,
+  checkColumns,
+  confirmImport,
+  judgeList,
+  sendOwnFile,
+} from '../../../test/harness/import-steps.ts';
+import type { SeenPage } from '../../../test/harness/visitor.ts';
+import { onPeople, type World } from '../../../test/harness/world.ts';
+
+const source = { url: 'https://annuaire.example/liste' };
+const list = `Nom;Description;mots_clé_4;mot_clé_5
+Algolab;Des algues;deep tech;hardware
+Brume;Des brumisateurs;subscription;DeepTech
+Corail;Des récifs;Deep-Tech;
+Dune;Deep learning for legal tech;commission;saas
+`;
+
+function namesOn(page: SeenPage): string[] {
+  return page.root
+    .querySelectorAll('#resultats > .cards h3')
+    .map((one) => one.text)
+    .sort();
+}
+
+async function found(world: World, query: string): Promise<string[]> {
+  return namesOn(await world.visitor().get(`/acteurs?${query}`));
+}
+
+onPeople(
+  'a public list’s tags are public: deep tech is a filter and a word, in each spelling',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const preview = await judgeList(lead, list, { source });
+    assert.match(
+      preview.root.querySelector('#publication')?.text.split(';')[0] ?? '',
+      /mots_clé_4.*mot_clé_5/,
+    );
+    await confirmImport(lead, preview);
+    const tagged = ['Algolab', 'Brume', 'Corail'];
+    for (const query of [
+      'q=deep+tech',
+      'q=deeptech',
+      'q=Deep-Tech',
+      'q=entreprises+deeptech',
+      'tag=deeptech',
+    ])
+      assert.deepEqual(await found(world, query), tagged, query);
+    assert.deepEqual(await found(world, 'q=deep+tech+algues'), ['Algolab']);
+    assert.deepEqual(await found(world, 'tag=saas'), ['Dune']);
+    const visitor = world.visitor();
+    const all = await visitor.get('/acteurs');
+    assert.deepEqual(namesOn(await visitor.follow(all, 'Deep tech')), tagged);
+    all.lacks('mots_clé_4');
+    (await visitor.get('/acteurs/algolab')).shows('deep tech, hardware').lacks('mots_clé_4');
+    assert.equal(JSON.parse((await visitor.get('/acteurs.json?tag=deeptech')).body).total, 3);
+
+    const own = await sendOwnFile(lead, 'Nom;mots_clé_4\nDune;impayés\nEstive;deep tech\n');
+    await confirmImport(lead, await checkColumns(lead, own, { kind: 'sme', replaces: 'none' }));
+    assert.deepEqual(await found(world, 'q=estive'), ['Estive']);
+    assert.deepEqual(await found(world, 'tag=deeptech'), tagged, 'a private file’s tags stay private');
+    for (const path of ['/acteurs', '/acteurs/dune', '/acteurs.csv'])
+      assert.doesNotMatch((await visitor.get(path)).body, /impay/, path);
+  },
+);
+
+for (const origin of ['a private file', 'a public list whose tags the team keeps'])
+  onPeople(`the tags of ${origin} find nobody`, async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const isOwn = origin === 'a private file';
+    const columns = await (isOwn ? sendOwnFile(lead, list) : beginImport(lead, list, { source }));
+    await confirmImport(
+      lead,
+      await checkColumns(lead, columns, { kind: 'sme', tags: isOwn ? 'public' : 'team' }),
+    );
+    assert.equal((await found(world, '')).length, 4);
+    for (const query of ['q=deeptech', 'q=subscription', 'tag=deeptech'])
+      assert.deepEqual(await found(world, query), [], query);
+  });
