@@ -20,7 +20,9 @@ export interface Reading {
 }
 
 export async function read(visitor: Visitor, path: string, cookie: string): Promise<Reading> {
-  const response = await visitor.raw(path, { headers: { cookie } });
+  // The directory's first page was recorded in the order of names.
+  const asked = path === '/acteurs' ? '/acteurs?sort=name' : path;
+  const response = await visitor.raw(asked, { headers: { cookie } });
   const { status, headers } = response;
   const moved = headers.get('location');
   if (moved?.startsWith('/territoires/') && moved.endsWith(path)) return read(visitor, moved, cookie);

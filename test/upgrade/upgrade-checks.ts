@@ -132,6 +132,8 @@ export async function assertAnswers({ label, snapshot, world }: Omit<Upgrade, 'd
     const now = await read(visitor, path, cookie);
     const moved = label === '2431bf4-example' ? movedTo[path] : countedApart[`${label} ${path}`];
     const pages = moved ? [now, await read(visitor, moved, cookie)] : [now];
+    // The team's heading for the layers was above the directory's table of layers.
+    if (path === '/acteurs') pages.push(await read(visitor, '/territoire/taxonomie', cookie));
     const text = pages.map((one) => one.page?.root.structuredText.replace(/\s+/g, ' ') ?? '').join(' ');
     const expected = shows.map((one) => corrected[`${path} ${one}`] ?? reworded[`${label} ${one}`] ?? one);
     const isOpenData = !cookie && /^\/acteurs\.(csv|json)$/.test(path);

@@ -14,12 +14,12 @@ export const settingsWords = {
   leadFr: { fr: 'Introduction, en français', en: 'Introduction, in French' },
   leadEn: { fr: 'Introduction, en anglais', en: 'Introduction, in English' },
   headingFr: {
-    fr: 'Titre du tableau « Répartition par famille technologique », en français',
-    en: 'Title of the “Breakdown by technology group” table, in French',
+    fr: 'Titre des familles technologiques, en français',
+    en: 'Heading of the technology groups, in French',
   },
   headingEn: {
-    fr: 'Titre du tableau « Répartition par famille technologique », en anglais',
-    en: 'Title of the “Breakdown by technology group” table, in English',
+    fr: 'Titre des familles technologiques, en anglais',
+    en: 'Heading of the technology groups, in English',
   },
   notesFr: { fr: 'Notes de méthode, en français', en: 'Methodology notes, in French' },
   notesEn: { fr: 'Notes de méthode, en anglais', en: 'Methodology notes, in English' },

@@ -11,7 +11,8 @@ test('a plain address asks for everybody, by name, first page, and says nothing'
 
 test('a form sent with empty fields is the plain address', () => {
   assert.deepEqual(read('q=&kind=&layer=&commune=&page=').notices, []);
-  assert.equal(addressOf('/acteurs', read('q=&kind=&layer=&commune=&page=').request), '/acteurs');
+  const { request } = readFilters(new URLSearchParams('q=&kind=&layer=&commune=&page='), 'leading');
+  assert.equal(addressOf('/acteurs', request), '/acteurs');
 });
 
 test('known values are kept, once each, and unknown is one of them', () => {

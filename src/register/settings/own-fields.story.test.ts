@@ -18,7 +18,7 @@ async function addField(lead: Visitor): Promise<SeenPage> {
 /** What the card of an actor says of its fields. */
 async function tagsOf(world: World, path: string): Promise<string[]> {
   const page = await world.visitor().get(path);
-  return page.root.querySelectorAll('.card .tag').map((tag) => tag.text.trim());
+  return page.root.querySelectorAll('.card [data-sector]').map((tag) => tag.text.trim());
 }
 
 async function fileOf(world: World, path: string): Promise<Response> {

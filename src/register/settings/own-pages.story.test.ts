@@ -11,33 +11,28 @@ import { readDescription } from '../core/description.queries.ts';
 import { describeRegister } from './actions.ts';
 import { switchOnlineMaps } from './map.actions.ts';
 
-const pages = ['/acteurs', '/acteurs/paysage', '/territoire/taxonomie'];
+const pages = ['/acteurs/paysage', '/territoire/taxonomie'];
 
-onPeople(
-  'the layer table appears with the first layer, under a heading that the team can change',
-  async (world) => {
-    const lead = await world.enter('mandate/territory-lead');
-    await saveForm(lead, '/acteurs/nouveau', { name: 'Algolab', kind: 'startup' });
-    assert.doesNotMatch((await lead.get('/acteurs')).body, /id="landscape"/);
-    await saveForm(lead, '/acteurs/algolab/modifier', { layer: 'software' });
-    for (const path of pages) {
-      const { text } = await lead.get(path);
-      assert.match(text, /Répartition par famille technologique/, path);
-      assert.doesNotMatch(text, /Du matériel au logiciel/, path);
-    }
-    await saveForm(lead, '/territoire/registre', { headingFr: 'De la mer aux données' });
-    for (const path of pages)
-      assert.match((await lead.get(`/en${path}`)).text, /De la mer aux données/, path);
+onPeople('the layers have a heading that the team can change', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  await saveForm(lead, '/acteurs/nouveau', { name: 'Algolab', kind: 'startup' });
+  await saveForm(lead, '/acteurs/algolab/modifier', { layer: 'software' });
+  for (const path of pages) {
+    const { text } = await lead.get(path);
+    assert.match(text, /Répartition par famille technologique/, path);
+    assert.doesNotMatch(text, /Du matériel au logiciel/, path);
+  }
+  await saveForm(lead, '/territoire/registre', { headingFr: 'De la mer aux données' });
+  for (const path of pages) assert.match((await lead.get(`/en${path}`)).text, /De la mer aux données/, path);
 
-    const territory = await mainOrganisation(world.ctx, 'territory');
-    assert.ok(territory);
-    const stranger = { ...world.ctx, territory, requester: nobody };
-    const description = await readDescription(stranger);
-    assert.ok(description);
-    await assert.rejects(describeRegister(stranger, description), /FORBIDDEN/);
-    await assert.rejects(switchOnlineMaps(stranger, true), /FORBIDDEN/);
-  },
-);
+  const territory = await mainOrganisation(world.ctx, 'territory');
+  assert.ok(territory);
+  const stranger = { ...world.ctx, territory, requester: nobody };
+  const description = await readDescription(stranger);
+  assert.ok(description);
+  await assert.rejects(describeRegister(stranger, description), /FORBIDDEN/);
+  await assert.rejects(switchOnlineMaps(stranger, true), /FORBIDDEN/);
+});
 
 story('the example keeps its layer heading', async (world) => {
   for (const path of pages)
@@ -46,10 +41,7 @@ story('the example keeps its layer heading', async (world) => {
       /Du matériel au logiciel, à tous les domaines/,
       path,
     );
-  assert.equal(
-    (await world.visitor().get('/en/acteurs')).root.querySelector('#landscape')?.text,
-    'From hardware to software to every field',
-  );
+  (await world.visitor().get('/en/acteurs/paysage')).shows('From hardware to software to every field');
 });
 
 onPeople('publishing is offered again only once the register has changed', async (world) => {
