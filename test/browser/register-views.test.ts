@@ -166,7 +166,7 @@ test('without scripts: the drawings, their links, the graph’s form', async () 
     assert.equal(await page.locator('[data-live-map]').isVisible(), false);
     assert.equal(await page.locator('[data-png]').isVisible(), false);
     const disc = page.getByRole('link', { name: /^Grenoble.* : \d+$/ });
-    const count = /\d+$/.exec((await disc.getAttribute('aria-label')) ?? '')?.[0];
+    const count = /\d+$/.exec((await disc.locator('title').textContent()) ?? '')?.[0];
     await disc.click();
     assert.match(
       (await page.locator('.results-count').textContent()) ?? '',

@@ -200,7 +200,7 @@ function DiscLink({ disc, filters, lang, href }: SketchProps & { disc: Disc }): 
       ? `${href(addressOf('/acteurs/carte', { filters }))}#communes`
       : href(addressOf('/acteurs', { filters: { ...filters, commune: codes } }));
   return (
-    <a href={address} aria-label={said} data-towns={codes.join(' ')}>
+    <a href={address} data-towns={codes.join(' ')}>
       <title>{said}</title>
       <circle class="p-symbol" cx={x} cy={y} r={radius} />
       <text class="p-symbol-text" x={x} y={tenth(y + 4.5)}>

@@ -26,7 +26,7 @@ import { foldedViews, viewPicture, viewsInOrder } from './map-views.component.ts
 import { lookingWords, mapWords } from './messages.ts';
 import { onlineBasemap } from './tile-policy.page.ts';
 
-export interface MapDrawing extends Drawing {
+interface MapDrawing extends Drawing {
   /** What stands beside the list: the first view where some of the actors are. */
   readonly pane: Sketch | null;
   /** The other views, each folded under its name. */

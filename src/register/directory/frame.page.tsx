@@ -20,13 +20,14 @@ interface FrameOptions
   readonly view: View;
   /** What the view asks besides the filters. */
   readonly extra: Extra;
+  readonly besideSearch?: ComponentChildren;
   readonly body: ComponentChildren;
 }
 
 /** On a working page the frame writes the h1. Elsewhere the view does, with `ViewTitle`. */
 export function viewPage(
   visit: Visit,
-  { view, request, counts, extra, body, ...options }: FrameOptions,
+  { view, request, counts, extra, besideSearch, body, ...options }: FrameOptions,
 ): Response {
   const { lang } = visit;
   const actions = [
@@ -41,7 +42,9 @@ export function viewPage(
     body: (
       <>
         <div class="explorer-bar no-print">
-          <FacetForm visit={visit} request={request} counts={counts} extra={extra} />
+          <FacetForm visit={visit} request={request} counts={counts} extra={extra}>
+            {besideSearch}
+          </FacetForm>
           <nav class="view-switch" aria-label={lookingWords.tabs[lang]}>
             {views.map((one) => (
               <a

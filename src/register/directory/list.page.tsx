@@ -43,7 +43,7 @@ import { ActorCard } from './card.component.tsx';
 import { facetPages } from './facet-pages.component.ts';
 import { ViewTitle, viewPage } from './frame.page.tsx';
 import { directoryFrame, ReuseNotes, SortLinks } from './list.component.tsx';
-import { ListAndMap } from './map-pane.component.tsx';
+import { ListAndMap, PaneSwitch } from './map-pane.component.tsx';
 import { readCardMarks } from './marks.queries.ts';
 import type { CardMarks, FindCohorts } from './marks.rules.ts';
 import { NeedLinks } from './need-links.component.tsx';
@@ -123,6 +123,7 @@ export async function showActors(asked: Visit, findCohorts: FindCohorts): Promis
   const { filters } = request;
   const { lead, about } = await registerTexts(ctx, lang);
   const map = await drawMap(visit, filters, visit.href);
+  const { pane } = map;
   const isMap = visit.path === picturePaths.map;
   const address = addressOf(visit.path, { filters });
   const own =
@@ -134,12 +135,13 @@ export async function showActors(asked: Visit, findCohorts: FindCohorts): Promis
   return viewPage(visit, {
     ...{ view: 'list', request, counts: list.counts, extra: shortlistFields(visit), title },
     description: isMap ? map.lead : (own?.detail?.[lang] ?? w.description),
+    besideSearch: pane && <PaneSwitch visit={visit} request={request} />,
     listedAt: own?.path,
     feed: addressOf(feedPath, { filters: appliedFilters(filters, list.counts.own) }),
     body: (
       <>
         <ViewTitle visit={visit} text={title} isHidden />
-        <ListAndMap visit={visit} request={request} map={map}>
+        <ListAndMap visit={visit} request={request} pane={pane} live={map.live}>
           {results}
         </ListAndMap>
         {await untranslatedNotice(visit)}

@@ -1,7 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { MapDrawing } from '../charts/map.page.tsx';
+import type { Sketch } from '../charts/drawing.component.tsx';
 import { lookingWords } from '../charts/messages.ts';
 import { listWords } from '../core/messages.ts';
 import { type ActorRequest, addressOf } from '../model/filters.rules.ts';
@@ -10,29 +10,40 @@ import { picturePaths } from '../model/pictures.rules.ts';
 interface Props {
   readonly visit: Visit;
   readonly request: ActorRequest;
-  readonly map: MapDrawing;
+  readonly pane: Sketch | null;
+  /** The interactive map, which replaces the drawing once its script has loaded. */
+  readonly live: ComponentChildren;
   /** The list. */
   readonly children: ComponentChildren;
 }
 
-/** Side by side on a wide screen. A narrow one shows the one that the address names, and a link to the other. */
-export function ListAndMap({ visit, request, map: { pane, live }, children }: Props): VNode {
+function otherPane(visit: Visit, request: ActorRequest): string {
+  return visit.href(addressOf(picturePaths[visit.path === picturePaths.map ? 'list' : 'map'], request));
+}
+
+/** Only narrow screens show it. */
+export function PaneSwitch({ visit, request }: Pick<Props, 'visit' | 'request'>): VNode {
+  return (
+    <a class="pill pane-switch" href={otherPane(visit, request)}>
+      {listWords[visit.path === picturePaths.map ? 'showList' : 'showMap'][visit.lang]}
+    </a>
+  );
+}
+
+/** Side by side on a wide screen. A narrow one shows the one that the address names. */
+export function ListAndMap({ visit, request, pane, live, children }: Props): VNode {
   const w = inLang(listWords, visit.lang);
   if (!pane) return <>{children}</>;
   const isMap = visit.path === picturePaths.map;
-  const other = visit.href(addressOf(picturePaths[isMap ? 'list' : 'map'], request));
   return (
     <div class="list-and-map" data-first={isMap ? 'map' : 'list'}>
-      <a class="button pane-switch no-print" data-kind="secondary" href={other}>
-        {isMap ? w.showList : w.showMap}
-      </a>
       {children}
       <section class="map-pane" aria-label={lookingWords.map[visit.lang]}>
         <div>
           {isMap ? (
             live
           ) : (
-            <a class="pill no-print" href={other}>
+            <a class="pill no-print" href={otherPane(visit, request)}>
               {w.liveMap}
             </a>
           )}

@@ -40,6 +40,8 @@ type FormProps = {
   counts: ActorCounts;
   /** What the page asks besides the filters. */
   extra?: Extra;
+  /** Shown beside the search box. */
+  children?: ComponentChildren;
 };
 
 function SearchBox({ visit, request }: FormProps): VNode {
@@ -115,6 +117,7 @@ export function FacetForm(props: FormProps): VNode {
       aria-label={w.filters}
     >
       <SearchBox {...props} />
+      {props.children}
       <div>
         <FiltersOn {...props} />
         <DeepTechLink {...props} />
@@ -160,7 +163,7 @@ export function PillMenu({ label, children }: MenuProps): VNode {
 function FilterMenu({ lang, label, children }: MenuProps & { lang: Lang }): VNode {
   return (
     <PillMenu label={label}>
-      {children}
+      <div class="filter-choices">{children}</div>
       <button class="button" data-kind="secondary" type="submit">
         {listWords.filterButton[lang]}
       </button>

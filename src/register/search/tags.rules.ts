@@ -1,6 +1,5 @@
 // The public tags of each actor. Deep tech may also be said by another public column, an own kind or an own sector.
 import { type CellValue, valueList } from '#kit/fields/field.ts';
-import type { ListedRow } from '../core/listed.queries.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { deepTech, holdsTags, tagCode, tagKey, tagsIn } from '../model/tags.rules.ts';
 
@@ -29,7 +28,7 @@ function isDeepTech(text: string): boolean {
 
 /** `fields` are the public ones, and `stored` their values. */
 export function publicTagsOf(
-  listed: readonly ListedRow[],
+  listed: readonly { readonly id: string; readonly rank: number; readonly subdomains: readonly string[] }[],
   stored: readonly ValuesRow[],
   fields: readonly Field[],
 ): PublicTags {

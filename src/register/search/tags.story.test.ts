@@ -10,11 +10,11 @@ import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 
 const source = { url: 'https://annuaire.example/liste' };
-const list = `Nom;Description;mots_clé_4;mot_clé_5
-Algolab;Des algues;deep tech;hardware
-Brume;Des brumisateurs;subscription;DeepTech
-Corail;Des récifs;Deep-Tech;
-Dune;Deep learning for legal tech;commission;saas
+const list = `Nom;Description;Secteur;mots_clé_4;mot_clé_5
+Algolab;Des algues;Santé;deep tech;hardware
+Brume;Des brumisateurs;Santé;subscription;DeepTech
+Corail;Des récifs;Énergie;Deep-Tech;
+Dune;Deep learning for legal tech;Énergie;commission;saas
 `;
 
 function namesOn(page: SeenPage): string[] {
@@ -56,7 +56,10 @@ onPeople(
     (await visitor.get('/acteurs/algolab')).shows('deep tech, hardware').lacks('mots_clé_4');
     assert.equal(JSON.parse((await visitor.get('/acteurs.json?tag=deeptech')).body).total, 3);
 
-    const own = await sendOwnFile(lead, 'Nom;mots_clé_4\nDune;impayés\nEstive;deep tech\n');
+    const own = await sendOwnFile(
+      lead,
+      'Nom;Secteur;mots_clé_4\nDune;Énergie;impayés\nEstive;Santé;deep tech\n',
+    );
     await confirmImport(lead, await checkColumns(lead, own, { kind: 'sme', replaces: 'none' }));
     assert.deepEqual(await found(world, 'q=estive'), ['Estive']);
     assert.deepEqual(await found(world, 'tag=deeptech'), tagged, 'a private file’s tags stay private');
