@@ -38,7 +38,10 @@ story(
         assert.ok(textsOf(page, '.page-actions > .button:not([data-kind])').length <= 1, `${role}: ${path}`);
         if (textsOf(page, '.page-actions > a.button:not([data-kind])').length > 0)
           assert.deepEqual(textsOf(page, '.page-actions > a[data-kind]'), [], `${role}: ${path}`);
-        for (const next of [...linksOf(page, '.shell-tabs'), ...linksOf(page, '.settings-list')])
+        for (const next of [
+          ...linksOf(page, ':is(.shell-tabs, .tab-pages)'),
+          ...linksOf(page, '.settings-list'),
+        ])
           paths.add(next);
       }
     }
@@ -57,7 +60,7 @@ const teamMenu = [
   mailingsPath,
   '/champions/selections',
   '/appels',
-  '/territoire/rapports',
+  '/acteurs/tableau',
   '/reglages',
 ];
 
@@ -80,11 +83,14 @@ async function teamPages(lead: Visitor): Promise<string[]> {
     const page = await lead.get(path);
     for (const next of [...linksOf(page, '.shell-tabs'), ...linksOf(page, '.settings-list')]) paths.add(next);
   }
+  for (const tab of linksOf(await lead.get('/acteurs/tableau'), '.shell-tabs'))
+    for (const next of linksOf(await lead.get(tab), '.tab-pages')) paths.add(next);
   return [...paths];
 }
 
 const emptyLists = [
-  ...teamMenu.slice(2, -1).filter((path) => path !== newsMail && path !== '/territoire/pages'),
+  ...teamMenu.slice(2, -2).filter((path) => path !== newsMail && path !== '/territoire/pages'),
+  '/territoire/rapports',
   '/actualites',
   '/territoire/enquetes',
   '/territoire/contacts',

@@ -153,6 +153,7 @@ async function readHome(visit: Visit, under: UnderMandate): Promise<MandateHome>
     tools,
     tasks,
     taskRows,
+    summaries: await fromSources((source) => source.summaries?.(own)),
     cards,
     lines: prefixedWithActions(under, lines),
     firstSteps: prefixed(firstSteps),

@@ -1,3 +1,5 @@
+export { plainCounts } from './case/counts.component.ts';
+export { type OpeningFigure, openingFigures } from './case/figures.component.ts';
 export { ChangeLines, ChangeSplit, FoldedChangeLines, JobsSince } from './change/split.component.tsx';
 export { mapOverview } from './charts/map-overview.component.tsx';
 export { mapPicture } from './charts/map-picture.component.tsx';
@@ -6,7 +8,12 @@ export { ClosedTag, closureText } from './core/closed-tag.component.tsx';
 export { observatoryAnswers } from './dashboards/observatory/answers.component.ts';
 export { directoryBlock, directoryBlockChoices } from './data-blocks/blocks.component.ts';
 export { pictureSection } from './data-blocks/section.component.tsx';
-export { FindingCard, FindingDrawing, FindingNotes } from './finding-model/card.component.tsx';
+export {
+  FindingCard,
+  FindingDrawing,
+  FindingNotes,
+  type ShownFinding,
+} from './finding-model/card.component.tsx';
 export { meetingRequests } from './introductions/company.component.ts';
 export { Logo } from './logos/logo.component.tsx';
 export { NeedTags, PurchaseTag } from './need-data/tags.component.tsx';

@@ -28,6 +28,7 @@ export { ActorIndex, slugInLink } from './actors/name-index.rules.ts';
 export { readPlace } from './actors/read-place.rules.ts';
 export { type SirenHolder, sharedSirenHolders } from './actors/shared-sirens.queries.ts';
 export { unknownSizeKind } from './actors/unknown-size.rules.ts';
+export { mainTown } from './case/town.queries.ts';
 export {
   comparedSince,
   type Employer,
@@ -222,10 +223,12 @@ export { standingFinder } from './figures/standings.queries.ts';
 export { territoryWords } from './figures/territory-definitions.rules.ts';
 export { perimeterName } from './figures/territory-totals.rules.ts';
 export { asMinimum, latestTotal, sumSaid, sumShort, sumText, widelyKnown } from './figures/totals.rules.ts';
-export { type Finding, sentenceOf } from './finding-model/finding.rules.ts';
+export { type Finding, inBoth, sentenceOf } from './finding-model/finding.rules.ts';
+export { noteText } from './finding-model/shown.rules.ts';
 export { bestThree, findingsPath, publicFindingPath } from './findings/kept.rules.ts';
 export { directoryChain, proposedFindings } from './findings/proposals.queries.ts';
 export { keptFinding, keptFindings } from './findings/queries.ts';
+
 export { languageOf } from './imports/proposals/summaries.rules.ts';
 export { introductionYear, missionIntroductions } from './introductions/funnel.queries.ts';
 export { type FindMissions, requestPath as introductionRequestPath } from './introductions/rules.ts';
@@ -275,7 +278,7 @@ export type { PlaceAbroad } from './places/abroad.rules.ts';
 export { listBuildings } from './places/buildings.queries.ts';
 export { everyEpci, findEpci } from './places/epci.rules.ts';
 export { gazetteerCredit } from './places/gazetteer.rules.ts';
-export { type CountedPerimeter, perimeterOf, townSide } from './places/in-perimeter.rules.ts';
+export { type CountedPerimeter, inhabitantsOf, perimeterOf, townSide } from './places/in-perimeter.rules.ts';
 export { countedPerimeter, inPlaces } from './places/local-rows.queries.ts';
 export { cityName } from './places/major-cities.rules.ts';
 export { departmentOf, outlinesCredit } from './places/outlines.rules.ts';

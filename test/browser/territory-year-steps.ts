@@ -93,7 +93,7 @@ export async function holdEvent(
 const question = 'Embauches prévues';
 
 export async function createSurvey(team: User): Promise<void> {
-  await team.goTo(bold('Rapports et chiffres'), bold('Enquête annuelle'));
+  await team.goTo(bold('Rapports et chiffres'), bold('Collecte des chiffres'), bold('Enquête annuelle'));
   await team.follow(bold('Créer une enquête'));
   await team.submit(campaignWords.save.fr);
   await team.follow(campaignWords.questions.fr);
@@ -103,12 +103,12 @@ export async function createSurvey(team: User): Promise<void> {
     [editorWords.type.fr]: 'Nombre',
     [editorWords.required.fr]: false,
   });
-  await team.goTo(bold('Rapports et chiffres'), bold('Enquête annuelle'));
+  await team.goTo(bold('Rapports et chiffres'), bold('Collecte des chiffres'), bold('Enquête annuelle'));
   await team.follow('Enquête annuelle 20');
 }
 
 export async function copySurvey(team: User): Promise<void> {
-  await team.goTo(bold('Rapports et chiffres'), bold('Enquête annuelle'));
+  await team.goTo(bold('Rapports et chiffres'), bold('Collecte des chiffres'), bold('Enquête annuelle'));
   await team.follow(bold('Copier pour l’année suivante'));
   await team.submit(campaignWords.save.fr);
 }
@@ -156,7 +156,7 @@ export async function acceptAnswers(team: User, count: number): Promise<void> {
 }
 
 export async function publishReport(team: User): Promise<void> {
-  await team.goTo(bold('Rapports et chiffres'));
+  await team.goTo(bold('Rapports et chiffres'), bold('Rapports'));
   await team.follow(bold('Créer un rapport'));
   await team.submit(bold('Enregistrer et voir l’aperçu'), {
     'Édito, en français': 'Une année de rencontres.',

@@ -127,6 +127,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'profile',
     'findings',
     'data-blocks',
+    'case',
     'download',
     'api',
     'workspace',

@@ -33,7 +33,7 @@ export async function publishCohort(journey: Cast): Promise<void> {
   await anna.submit('Importer');
   await untilDone(anna);
 
-  await anna.goTo('Rapports et chiffres', 'Levées de fonds et chiffres');
+  await anna.goTo('Rapports et chiffres', 'Collecte des chiffres', 'Levées de fonds et chiffres');
   await anna.follow('Importer des levées de fonds et chiffres');
   await anna.submit('Envoyer le fichier', {
     'Je veux citer une autre source': true,

@@ -90,10 +90,10 @@ export class User {
   }
 
   /** Opens an entry of the workspace's side menu, then one of its tabs. */
-  async goTo(entry: string, tab?: string): Promise<void> {
+  async goTo(entry: string, ...tabs: string[]): Promise<void> {
     if (!this.root.querySelector('.shell-menu')) await this.follow('Mon espace');
     await this.#followIn('.shell-menu', entry);
-    if (tab) await this.#followIn('.shell-tabs', tab);
+    for (const tab of tabs) await this.#followIn(':is(.shell-tabs, .tab-pages)', tab);
   }
 
   async #followIn(part: string, name: string): Promise<void> {

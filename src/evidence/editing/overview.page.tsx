@@ -4,7 +4,7 @@ import { may } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { tab, type WorkspaceSource } from '#kit/http/workspace.ts';
+import { groupedTab, tab, type WorkspaceSource } from '#kit/http/workspace.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import {
@@ -139,7 +139,7 @@ function OtherRecords(props: Props): VNode {
   const w = inLang(entryWords, lang);
   return (
     <>
-      <FoldedTable
+      <FilledTable
         caption={w.indicators}
         rows={owned.indicators}
         columns={[
@@ -151,7 +151,7 @@ function OtherRecords(props: Props): VNode {
           })),
         ]}
       />
-      <FoldedTable
+      <FilledTable
         caption={w.sources}
         rows={owned.sources}
         columns={[
@@ -159,7 +159,7 @@ function OtherRecords(props: Props): VNode {
           actions(props, ({ id }: { id: string }) => ({ [w.edit]: `sources/${id}` })),
         ]}
       />
-      <FoldedTable
+      <FilledTable
         caption={w.events}
         rows={owned.events}
         columns={[
@@ -175,15 +175,8 @@ function OtherRecords(props: Props): VNode {
   );
 }
 
-/** What the figures rest on is looked at less often than they are. */
-function FoldedTable<Row>(table: Parameters<typeof DataTable<Row>>[0]): VNode | null {
-  if (table.rows.length === 0) return null;
-  return (
-    <details class="folded-table">
-      <summary>{`${table.caption} (${table.rows.length})`}</summary>
-      <DataTable {...table} hideCaption />
-    </details>
-  );
+function FilledTable<Row>(table: Parameters<typeof DataTable<Row>>[0]): VNode | null {
+  return table.rows.length === 0 ? null : <DataTable {...table} />;
 }
 
 /** The last column of a table: `links` gives each link's text and its path below this page. */
@@ -209,7 +202,7 @@ export const workspace: WorkspaceSource = {
       .filter((kind) => may(viewer, evidencePermissions, editVerbs[kind]))
       .map((kind) =>
         kind === 'territory'
-          ? tab('figures', managePaths[kind], entryWords.territory)
+          ? groupedTab('collection', 'figures', managePaths[kind], entryWords.territory)
           : tab('site', managePaths[kind], { fr: 'Chiffres du programme', en: 'Programme figures' }),
       ),
   tasks: async () => [],

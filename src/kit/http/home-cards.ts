@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import type { Visit } from './visit.ts';
 import type { WorkspaceSource } from './workspace.ts';
 
-/** Something in progress, drawn by its module under the first page's figures. */
+/** Drawn by its module: a summary opens the first page, and something in progress comes under its figures. */
 export interface HomeCard {
   readonly title: string;
   readonly link: { readonly href: string; readonly label: string };
@@ -30,7 +30,8 @@ export interface TaskRows {
 
 /** Apart from `WorkspaceSource`, whose file the type of a request imports. */
 export interface SourceWithCards extends WorkspaceSource {
-  /** In both, `visit` is under the mandate, and its `href` gives that territory's addresses. */
+  /** In all three, `visit` is under the mandate, and its `href` gives that territory's addresses. */
+  summaries?(visit: Visit): Promise<readonly HomeCard[]>;
   cards?(visit: Visit): Promise<readonly HomeCard[]>;
   taskRows?(visit: Visit): Promise<readonly TaskRows[]>;
 }

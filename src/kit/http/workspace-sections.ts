@@ -72,5 +72,14 @@ export const hostSections: Readonly<Partial<Record<SectionName, SectionName>>> =
   surveys: 'annualReports',
 };
 
+/** The tabs of `annualReports`, in order. */
+export const tabGroups = {
+  standing: { fr: 'Où nous en sommes', en: 'Where we stand' },
+  collection: { fr: 'Collecte des chiffres', en: 'Collecting figures' },
+  reports: { fr: 'Rapports', en: 'Reports' },
+} as const satisfies Record<string, Said>;
+
+export type TabGroup = keyof typeof tabGroups;
+
 /** The entry of `calls` where it also holds the team's own applications. */
 export const callsAndApplications: Said = { fr: 'Appels et candidatures', en: 'Calls and applications' };

@@ -2,7 +2,7 @@ import type { Said } from '../base/i18n.ts';
 import type { Area } from '../context/areas.ts';
 import type { Ctx } from '../context/ctx.ts';
 import type { Mandate, Viewer } from '../context/viewer.ts';
-import type { SectionName } from './workspace-sections.ts';
+import type { SectionName, TabGroup } from './workspace-sections.ts';
 
 export interface Link {
   readonly path: string;
@@ -19,6 +19,8 @@ export interface TabTool extends Link {
   readonly covers: readonly string[];
   /** Listed in a menu after the section's tabs. */
   readonly isRare?: boolean;
+  /** Pages of one group share a tab, and are listed in a row under it. */
+  readonly group?: TabGroup;
   /** Left out of the menu on a site that cannot send mail. */
   readonly needsMail?: boolean;
 }
@@ -54,6 +56,10 @@ export function tab(
 
 export function rareTab(section: SectionName, path: string, label: Said): TabTool {
   return { ...tab(section, path, label), isRare: true };
+}
+
+export function groupedTab(group: TabGroup, ...page: Parameters<typeof tab>): TabTool {
+  return { ...tab(...page), group };
 }
 
 export function setting(path: string, label: Said, about: Said): SettingTool {
@@ -196,6 +202,8 @@ export interface WorkspaceMenu {
   readonly entries: readonly MenuEntry[];
   /** The pages of the current section. */
   readonly tabs: readonly MenuLink[];
+  /** The pages that share the current tab, if there are several. */
+  readonly groupedPages: readonly MenuLink[];
   /** Its rare pages, in a menu after the tabs. */
   readonly rareTabs: readonly MenuLink[];
   /** This page is an entry or a tab, and not a page below one. */

@@ -27,7 +27,7 @@ import { Notice, type NoticeProps } from './notice.tsx';
 import { type Heading, type PageAction, PageHead, type Tab, Tabs } from './page-head.tsx';
 import { type Stage, Stages } from './record/stages.tsx';
 import { type SharedImage, SharingTags } from './sharing-tags.tsx';
-import { SectionTabs, ShellHeader, shellAttributes } from './shell.tsx';
+import { GroupedPages, SectionTabs, ShellHeader, shellAttributes } from './shell.tsx';
 
 export type Crumb = BreadcrumbEntry;
 
@@ -283,16 +283,19 @@ function ListTop({ visit, options, head }: { visit: Visit; options: DrawnOptions
     return <ListPageHead {...parts} heading={heading} breadcrumb={breadcrumb} />;
   }
   return (
-    <div class="page-top">
-      <ListPageHead
-        {...parts}
-        heading={{ ...heading, kicker: null }}
-        breadcrumb={<Trail visit={visit} menu={menu} options={options} />}
-        mark={<SiteMark visit={visit} />}
-        stages={<Stages lang={visit.lang} stages={stages} />}
-      />
-      {showsSectionTabs(menu) && <SectionTabs visit={visit} menu={menu} />}
-    </div>
+    <>
+      <div class="page-top">
+        <ListPageHead
+          {...parts}
+          heading={{ ...heading, kicker: null }}
+          breadcrumb={<Trail visit={visit} menu={menu} options={options} />}
+          mark={<SiteMark visit={visit} />}
+          stages={<Stages lang={visit.lang} stages={stages} />}
+        />
+        {showsSectionTabs(menu) && <SectionTabs visit={visit} menu={menu} />}
+      </div>
+      {showsSectionTabs(menu) && <GroupedPages visit={visit} menu={menu} />}
+    </>
   );
 }
 

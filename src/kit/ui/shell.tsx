@@ -126,6 +126,22 @@ export function SectionTabs({ visit: { lang }, menu }: Props): VNode {
   );
 }
 
+/** The pages that share the current tab. */
+export function GroupedPages({ visit: { lang }, menu: { tabs, groupedPages } }: Props): VNode | null {
+  if (groupedPages.length === 0) return null;
+  return (
+    <nav class="list-views tab-pages no-print" aria-label={tabs.find((one) => one.current)?.label[lang]}>
+      <ul class="view-tabs">
+        {groupedPages.map((link) => (
+          <li key={link.path}>
+            <MenuAnchor lang={lang} link={link} owner={null} />
+          </li>
+        ))}
+      </ul>
+    </nav>
+  );
+}
+
 function RareTabs({ lang, tabs }: { lang: Lang; tabs: readonly MenuLink[] }): VNode {
   return (
     <details id="section-menu" class="menu" name="menu">

@@ -13,6 +13,7 @@ import type { Change } from './changes.queries.ts';
 /** What the first page shows for one mandate. */
 export interface MandateHome extends MandateWorkspace {
   readonly taskRows: readonly TaskRows[];
+  readonly summaries: readonly HomeCard[];
   readonly cards: readonly HomeCard[];
   readonly lines: readonly HomeLine[];
   readonly firstSteps: readonly FirstStep[];
@@ -29,7 +30,10 @@ export interface HomeProps {
 }
 
 /** One home for each organisation that has some of this part, whatever the number of roles held in it. */
-export function homesWith(homes: readonly MandateHome[], part: 'cards' | 'taskRows'): MandateHome[] {
+export function homesWith(
+  homes: readonly MandateHome[],
+  part: 'summaries' | 'cards' | 'taskRows',
+): MandateHome[] {
   const own = homes.filter((one) => one[part].length > 0);
   return [...new Map(own.map((one) => [one.mandate.organisationId, one])).values()];
 }

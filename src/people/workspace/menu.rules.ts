@@ -17,6 +17,7 @@ import {
   type SectionName,
   sectionGroups,
   sections,
+  tabGroups,
 } from '#kit/http/workspace-sections.ts';
 import { tasksByDueDate } from './tasks.rules.ts';
 
@@ -126,10 +127,6 @@ export function menuAt(pages: readonly MenuPage[], place: Place): WorkspaceMenu 
   const open = subjects.find((one) => one.tabs.some((page) => page === current));
   const inSettings = current?.kind === 'setting' || /^\/(reglages|mon-compte)/.test(place.path);
   const settings = pages.filter((one) => one.kind === 'setting');
-  const links = (isRare: boolean): MenuLink[] =>
-    (open?.tabs ?? [])
-      .filter((one) => Boolean(one.isRare) === isRare)
-      .map((one) => ({ path: one.path, label: one.label, counts: [one.path], current: one === current }));
   return {
     entries: [
       fixedEntry(homePath, homeLabel, [homePath], place.path === homePath),
@@ -137,9 +134,36 @@ export function menuAt(pages: readonly MenuPage[], place: Place): WorkspaceMenu 
       fixedEntry(settingsPath, frameWords.settings, pathsOf(settings), inSettings),
     ],
     settings,
-    tabs: links(false),
-    rareTabs: links(true),
+    ...tabsOf(open?.tabs ?? [], current),
     isListed: current?.kind === 'tab' && splitScope(current.path).path.split('?')[0] === place.path,
+  };
+}
+
+/** A group's tab leads to its first page. */
+function tabsOf(
+  pages: Subject['tabs'],
+  current: MenuPage | undefined,
+): Pick<WorkspaceMenu, 'tabs' | 'groupedPages' | 'rareTabs'> {
+  const linkTo = (page: MenuPage): MenuLink => ({
+    path: page.path,
+    label: page.label,
+    counts: [page.path],
+    current: page === current,
+  });
+  const usual = pages.filter((one) => !one.isRare);
+  const groups = [...Map.groupBy(usual, (one) => one.group ?? one.path).values()];
+  const open = groups.find((own) => own.some((one) => one === current)) ?? [];
+  return {
+    tabs: groups.flatMap((own) =>
+      own.slice(0, 1).map((first) => ({
+        path: first.path,
+        label: first.group && own.length > 1 ? tabGroups[first.group] : first.label,
+        counts: pathsOf(own),
+        current: own === open,
+      })),
+    ),
+    groupedPages: open.length > 1 ? open.map(linkTo) : [],
+    rareTabs: pages.filter((one) => one.isRare).map(linkTo),
   };
 }
 
@@ -166,11 +190,14 @@ function subjectsOf(pages: readonly MenuPage[]): Subject[] {
     const hosts = subjects.filter(({ section }) => section === hostSections[guest.section]);
     return hosts.length === 1 ? hosts[0] : hosts.find(({ owner }) => owner === guest.owner);
   };
+  const groupRank = ({ group }: TabTool): number => Object.keys(tabGroups).indexOf(group ?? '');
   return subjects
     .filter((one) => !hostOf(one))
     .map((host) => ({
       ...host,
-      tabs: [host, ...subjects.filter((one) => hostOf(one) === host)].flatMap((one) => one.tabs),
+      tabs: [host, ...subjects.filter((one) => hostOf(one) === host)]
+        .flatMap((one) => one.tabs)
+        .sort((a, b) => groupRank(a) - groupRank(b)),
     }));
 }
 

@@ -51,10 +51,11 @@ export function showWorkspace(homesOf: (visit: Visit) => Promise<MandateHome[]>)
               <HostingWarning key={problem.code} lang={lang} problem={problem} />
             ))}
             {hasNoTask && advice}
+            <OwnCards visit={visit} homes={homes} part="summaries" />
             {isStarting && <FirstSteps visit={visit} steps={steps} />}
             <TaskList visit={visit} homes={homes} hidesEmpty={isStarting || hasNoTask} />
             <Figures visit={visit} homes={homes} />
-            <OwnCards visit={visit} homes={homes} />
+            <OwnCards visit={visit} homes={homes} part="cards" />
             <Lines visit={visit} homes={homes} />
           </>
         ),
@@ -110,16 +111,16 @@ function Figures({ visit: { href, lang }, homes }: HomeProps): VNode {
   return <FigureRow label={workspaceWords.figures[lang]} figures={figures} />;
 }
 
-function OwnCards({ visit: { lang }, homes }: HomeProps): VNode {
-  const owners = homesWith(homes, 'cards');
-  const cards = owners.flatMap(({ mandate, cards }) => {
+function OwnCards({ visit: { lang }, homes, part }: HomeProps & { part: 'summaries' | 'cards' }): VNode {
+  const owners = homesWith(homes, part);
+  const cards = owners.flatMap(({ mandate, [part]: cards }) => {
     const owner = owners.length > 1 ? ` · ${organisationNameIn(mandate.organisationName, lang)}` : '';
     return cards.map((card) => ({ ...card, title: card.title + owner }));
   });
   return (
     <>
       {cards.map(({ title, link, body }, rank) => (
-        <Card key={rank} id={`jour-${rank}`} title={title} link={link}>
+        <Card key={rank} id={`${part === 'cards' ? 'jour' : 'bilan'}-${rank}`} title={title} link={link}>
           {body}
         </Card>
       ))}

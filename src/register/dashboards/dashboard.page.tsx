@@ -7,7 +7,6 @@ import { memoizedMarkup } from '#kit/cache/memoized-markup.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { Fold } from '#kit/ui/fold.tsx';
 import { activeIn, createdIn, isCountUnknown } from '../actors/active-years.rules.ts';
 import { type Drawing, type Href, PictureKey } from '../charts/drawing.component.tsx';
 import { PictureBody } from '../charts/frame.component.tsx';
@@ -44,7 +43,6 @@ import {
 import { behindAddress } from './drawing.component.tsx';
 import { DashboardForm } from './form.component.tsx';
 import { FundingTables } from './funding.component.tsx';
-import { fundingWords } from './funding.messages.ts';
 import { yearFunding } from './funding.queries.ts';
 import { leadingLines } from './leading.queries.ts';
 import { dashboardWords } from './messages.ts';
@@ -259,11 +257,7 @@ async function fundingSection(visit: Visit, board: Board): Promise<VNode | null>
   const year = fundsYear(board);
   const funding = await yearFunding(visit.ctx, board.filters, year);
   if (funding.largest.length === 0) return null;
-  return (
-    <Fold title={fundingWords.largest[visit.lang]}>
-      <FundingTables visit={visit} funding={funding} detailsPath={behindAddress(board, code, year)} />
-    </Fold>
-  );
+  return <FundingTables visit={visit} funding={funding} detailsPath={behindAddress(board, code, year)} />;
 }
 
 async function timelineSection(visit: Visit, { filters }: Board): Promise<VNode | null> {
@@ -298,7 +292,8 @@ export function PublishedBeside({ visit, board, published }: PublishedBesideProp
   const w = inLang(dashboardWords, visit.lang);
   if (published.length === 0) return null;
   return (
-    <Fold title={<h2 id="published">{w.published}</h2>}>
+    <section class="stack" aria-labelledby="published">
+      <h2 id="published">{w.published}</h2>
       <p>{w.publishedNote}</p>
       {published.map(({ indicator, figures }) => (
         <div key={indicator.slug} class="stack" data-gap="small">
@@ -306,7 +301,7 @@ export function PublishedBeside({ visit, board, published }: PublishedBesideProp
           <p>{oursSaid(board, indicator.slug, visit)}</p>
         </div>
       ))}
-    </Fold>
+    </section>
   );
 }
 
@@ -379,17 +374,13 @@ export async function drawDashboard(visit: Visit, filters: ActorFilters, href: H
         <ChartList visit={visit} board={board} charts={charts.filter((one) => one.isMain)} />
         {visit.path === picturePaths.dashboard && (await timelineSection(visit, board))}
         {observatory}
-        <Fold title={board.measured ? w.otherFigures : w.otherCharts}>
-          {board.measured && yearCards}
-          <ChartList visit={visit} board={board} charts={charts.filter((one) => !one.isMain)} />
-          <Legend visit={visit} />
-          <p>{factsOf(board, visit).join(' ')}</p>
-        </Fold>
+        {board.measured && yearCards}
+        <ChartList visit={visit} board={board} charts={charts.filter((one) => !one.isMain)} />
+        <Legend visit={visit} />
+        <p>{factsOf(board, visit).join(' ')}</p>
         {funding}
-        <Fold title={w.tables}>
-          <YearsTable visit={visit} board={board} />
-          <GroupTables visit={visit} board={board} />
-        </Fold>
+        <YearsTable visit={visit} board={board} />
+        <GroupTables visit={visit} board={board} />
         <PublishedBeside visit={visit} board={board} published={published} />
         <p>
           <a href={visit.href('/acteurs/indicateurs')}>{w.definitions}</a>

@@ -3,6 +3,7 @@ import { recentResults } from '#kit/base/recent-results.ts';
 import { foldDistrict } from '#sirene/public.ts';
 import type { Counting } from '../core/counting.rules.ts';
 import { isAbroad } from '../core/country.rules.ts';
+import { frenchCommunes } from './communes.rules.ts';
 import { findTerritory } from './territory-codes.rules.ts';
 
 export interface CountedPerimeter {
@@ -19,6 +20,12 @@ export function perimeterOf(codes: readonly string[]): CountedPerimeter {
     codes,
     communes: new Set(codes.flatMap((code) => findTerritory(code)?.communes ?? [])),
   }));
+}
+
+/** Zero for places that have no French commune. */
+export function inhabitantsOf(codes: readonly string[]): number {
+  const { byCode } = frenchCommunes();
+  return [...perimeterOf(codes).communes].reduce((sum, code) => sum + (byCode.get(code)?.population ?? 0), 0);
 }
 
 export interface Located {

@@ -6,6 +6,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { SourceWithCards } from '#kit/http/home-cards.ts';
 import {
   type ChangeKind,
+  groupedTab,
   type KeyFigure,
   rareTab,
   setting,
@@ -20,6 +21,7 @@ import { listWords } from '#kit/lists/messages.ts';
 import { readAddressQuestions } from '#people/public.ts';
 import { accessReviewPath } from '../access/merge.page.ts';
 import { readUnreviewedAccess } from '../access/merge.queries.ts';
+import { standingCards } from '../case/home.component.tsx';
 import { columnWords } from '../columns/messages.ts';
 import { companySettingsPath, duesSettingsPath } from '../companies/settings.rules.ts';
 import { overviewWords } from '../company-facts/messages.ts';
@@ -83,13 +85,15 @@ const tools: readonly Tool[] = [
   { ...tab('mail', newsMailPath(personsPath), listWords.writeNews), needsMail: true },
   tab('mail', ownMailPath, { fr: 'Mes courriels non partis', en: 'My unsent e-mails' }),
   tab('memberships', membersPath, sections.memberships.label),
-  tab('surveys', '/territoire/enquetes', campaignWords.title),
-  tab('figures', '/acteurs/tableau', { fr: 'Tableau de bord', en: 'Dashboard' }, [
+  groupedTab('collection', 'surveys', '/territoire/enquetes', campaignWords.title),
+  groupedTab('standing', 'figures', '/acteurs/tableau', { fr: 'Tableau de bord', en: 'Dashboard' }, [
     '/acteurs/tableau',
+  ]),
+  groupedTab('standing', 'figures', '/acteurs/comparaison', { fr: 'Comparaison', en: 'Comparison' }, [
     '/acteurs/comparaison',
   ]),
-  tab('figures', '/acteurs/faits-entreprises', overviewWords.title),
-  tab('figures', countingPath, countingWords.tab),
+  groupedTab('collection', 'figures', '/acteurs/faits-entreprises', overviewWords.title),
+  groupedTab('collection', 'figures', countingPath, countingWords.tab),
   setting('/territoire/perimetre/modifier', settingsWords.editPerimeter, {
     fr: 'Les communes qui composent votre territoire.',
     en: 'The municipalities that make up your territory.',
@@ -191,6 +195,8 @@ export const workspace: SourceWithCards = {
     (await hasActors(visit.ctx))
       ? [await followUpRows(visit)]
       : [],
+  summaries: async (visit) =>
+    visit.ctx.territory && may(visit.viewer, registerPermissions, 'actor.edit') ? standingCards(visit) : [],
   happenings: async (ctx, viewer) =>
     ctx.territory && may(viewer, registerPermissions, 'actor.edit') ? communityHappenings(ctx) : [],
   changes: (viewer) => (may(viewer, registerPermissions, 'actor.edit') ? changes : []),

@@ -7,7 +7,7 @@ import type { ZipEntry } from '#kit/files/zip-stream.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { tab, type WorkspaceSource } from '#kit/http/workspace.ts';
+import { groupedTab, type WorkspaceSource } from '#kit/http/workspace.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { reportWords } from '../core/messages.ts';
@@ -24,7 +24,7 @@ export const workspace: WorkspaceSource = {
   dependsOn: ['reports/report'],
   tools: (viewer) =>
     may(viewer, reportPermissions, 'annual_report.manage')
-      ? [tab('annualReports', teamPath, reportWords.reports)]
+      ? [groupedTab('reports', 'annualReports', teamPath, reportWords.reports)]
       : [],
   tasks: async () => [],
 };

@@ -83,7 +83,7 @@ onEmpty('a territory alone sees nothing of a programme, a council or an unticked
   });
   await saveSettings(lead, { [areaField('surveys')]: true });
   await anna.open('/mon-espace');
-  await anna.goTo('Rapports et chiffres', 'Enquête annuelle');
+  await anna.goTo('Rapports et chiffres', 'Collecte des chiffres', 'Enquête annuelle');
 });
 
 story('areas that are switched off leave no link, and come back with their data', async (world) => {

@@ -6,7 +6,7 @@ import type { Visit } from '../../http/visit.ts';
 import type { WorkspaceMenu } from '../../http/workspace.ts';
 import { type Heading, type PageAction, PageHead, type Tab, Tabs } from '../page-head.tsx';
 import { type Stage, Stages } from '../record/stages.tsx';
-import { SectionTabs } from '../shell.tsx';
+import { GroupedPages, SectionTabs } from '../shell.tsx';
 import { Breadcrumb, type Crumb, type CrumbLink, shownCrumbs } from './breadcrumb.tsx';
 
 export interface TopOptions {
@@ -52,6 +52,7 @@ export function PageTop({ visit, menu, options }: Props): VNode {
           tabs.length > 0 && <Tabs visit={visit} tabs={tabs} />
         )}
       </div>
+      {hasSectionTabs && <GroupedPages visit={visit} menu={menu} />}
       {hasSectionTabs && tabs.length > 0 && <Tabs visit={visit} tabs={tabs} kind="views" />}
     </>
   );
@@ -80,7 +81,7 @@ export function Trail({ visit, menu, options: { title, heading, crumbs = [] } }:
 
 /** Leads back to the section's tab from a page that has no breadcrumb of its own. */
 function sectionCrumb({ lang }: Visit, menu: WorkspaceMenu, own: readonly CrumbLink[]): CrumbLink[] {
-  const tab = [...menu.tabs, ...menu.rareTabs].find((one) => one.current);
+  const tab = [...menu.groupedPages, ...menu.tabs, ...menu.rareTabs].find((one) => one.current);
   return tab && own.length === 0 ? [{ href: addressIn(lang, tab.path), label: tab.label[lang] }] : [];
 }
 

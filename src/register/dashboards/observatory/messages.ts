@@ -1,8 +1,4 @@
 export const observatoryWords = {
-  title: {
-    fr: 'Origine, devenir et financement des entreprises',
-    en: 'Where companies came from, what became of them, who raised funds',
-  },
   origins: { fr: 'D’où viennent les entreprises', en: 'Where companies came from' },
   outcomes: {
     fr: (year: number) => `Ce que sont devenues les entreprises créées depuis ${year}`,

@@ -1,7 +1,6 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { Fold } from '#kit/ui/fold.tsx';
 import { filterParameters } from '../../model/filters.rules.ts';
 import { addressWith, picturePaths } from '../../model/pictures.rules.ts';
 import type { Board } from '../dashboard.queries.ts';
@@ -72,7 +71,7 @@ export async function observatorySection(visit: Visit, board: Board): Promise<VN
     since ? [...board.extra, [sinceParameter, String(since)]] : board.extra,
   );
   return (
-    <Fold title={observatoryWords.title[visit.lang]} open={visit.url.searchParams.has(sinceParameter)}>
+    <>
       {answers.map(([topic, { title, figures, coverage }], at) => (
         <div key={topic} id={at === 0 ? 'parcours' : undefined} class="stack" data-gap="small">
           <h2 id={topic === 'outcomes' ? topic : undefined}>{title}</h2>
@@ -93,6 +92,6 @@ export async function observatorySection(visit: Visit, board: Board): Promise<VN
           {topic === 'outcomes' && <SinceForm visit={visit} board={board} since={observatory.since} />}
         </div>
       ))}
-    </Fold>
+    </>
   );
 }
