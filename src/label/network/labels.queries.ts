@@ -186,6 +186,8 @@ export interface NetworkRow extends LabelRow {
   readonly organisationId: string | null;
   readonly epci: CarrierEpci | null;
   readonly departments: readonly string[];
+  /** The INSEE codes of the perimeter that its application declared. */
+  readonly places: readonly string[];
 }
 
 /** Every territory that has, or may have, the label on a day: the « équipe de France » (F0.5). Public. */
@@ -220,6 +222,12 @@ export async function listNetwork(
     const recorded = places.filter((one) => one.slug === row.slug).map((one) => one.department);
     const codes = declared.filter((one) => one.slug === row.slug).map((one) => one.code);
     const own = [...new Set([...recorded, ...communesOf(codes).map(departmentOf)])].sort();
-    return { ...row, organisationId, epci, departments: own.length > 0 ? own : (epci?.departments ?? []) };
+    return {
+      ...row,
+      organisationId,
+      epci,
+      places: codes,
+      departments: own.length > 0 ? own : (epci?.departments ?? []),
+    };
   });
 }

@@ -9,6 +9,7 @@ import type { SummaryParts } from './summary-parts.rules.ts';
 
 export const networkPath = '/reseau';
 export const championsPath = '/reseau/champions';
+export const comparisonPath = '/labels/reseau/comparaison';
 export const membersPath = '/reseau/territoires';
 export const selectionPath = '/reseau/territoires/selection';
 export const ownNetworkPath = '/territoire/reseau';

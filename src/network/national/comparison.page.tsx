@@ -17,15 +17,17 @@ import {
   examinerPermissions,
   unlikeness,
 } from '#label/public.ts';
+import { FindingCard, FindingNotes } from '#register/parts.tsx';
 import { FigureLink } from '../members/figure.component.tsx';
 import { lacksPerimeter, networkPath } from '../model/member.rules.ts';
 import { measureName, networkWords, totalDetail } from '../model/messages.ts';
 import { type Measure, measures } from '../model/summary.rules.ts';
+import { comparisonBars } from './comparison-bars.component.ts';
 import { comparisonWords } from './messages.ts';
 import type { Territory } from './network.rules.ts';
 import { readNetwork } from './queries.ts';
 
-/** GET /labels/reseau/comparaison?avec=…&avec=…: any number of territories, by label or by id, with what makes their figures unlike. */
+/** GET /labels/reseau/comparaison?avec=…&avec=…: any number of territories, by label or by id, with what makes their figures unlike. Without `avec`, the bars of all. */
 export const showComparison: Screen = async (visit) => {
   const { ctx, lang } = visit;
   const w = inLang(comparisonWords, lang);
@@ -41,22 +43,36 @@ export const showComparison: Screen = async (visit) => {
   const reader = mayWithAny(visit.viewer, examinerPermissions, 'deposit.read') ? 'examiner' : 'public';
   const labels = chosen.map((one) => one.label);
   const rows = isCounted && labels.some(Boolean) ? await compareLabels(ctx, labels, reader) : [];
+  const today = civilDay(ctx.now());
+  const drawn = asked.size === 0 ? network.territories : isCounted ? chosen : [];
+  const bars = comparisonBars(drawn, network.years.raised, today);
   return page(visit, {
     title: w.comparison,
     crumbs: [{ path: networkPath, label: networkWords.network[lang] }],
-    heading: { lead: w.comparisonLead },
+    heading: { lead: w.about },
     body: (
       <>
-        {isCounted ? (
+        {bars.length > 0 && (
           <>
-            <h2 id="comparaison">{w.countedOn(formatPartialDate(civilDay(ctx.now()), lang))}</h2>
+            <div class="finding-cards">
+              {bars.map((one) => (
+                <FindingCard key={one.sentence.fr} finding={one} lang={lang} level={2} noteNumber={1} />
+              ))}
+            </div>
+            <FindingNotes findings={bars.slice(0, 1)} lang={lang} />
+          </>
+        )}
+        {asked.size === 0 && bars.length === 0 && <Notice kind="info" text={w.noFigures} />}
+        {asked.size > 0 && !isCounted && <Notice kind="error" text={w.TOO_FEW_CHOSEN} />}
+        {isCounted && (
+          <>
+            <h2 id="comparaison">{w.countedOn(formatPartialDate(today, lang))}</h2>
+            <p>{w.comparisonLead}</p>
             <Comparison visit={visit} chosen={chosen} rows={rows} year={network.years.raised} />
             <MethodLink visit={visit} section="network" />
             {rows.length > 0 && <p class="muted">{w.source}</p>}
             {rows.length > 0 && reader === 'public' && <p class="muted">{w.filedHint}</p>}
           </>
-        ) : (
-          <Notice kind="error" text={w.TOO_FEW_CHOSEN} />
         )}
         <p class="no-print">
           <a href={visit.href(`${networkPath}?au=${day}#liste`)}>{w.back}</a>

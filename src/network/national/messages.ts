@@ -258,6 +258,40 @@ export const comparisonWords = {
     en: 'Choose at least two territories, all of them in the network on that date.',
   },
   back: { fr: 'Choisir dans la liste', en: 'Choose from the list' },
+  tab: { fr: 'Comparaison', en: 'Comparison' },
+  about: {
+    fr: 'Entreprises, emplois et fonds levés, en tout et par habitant.',
+    en: 'Companies, jobs and funds raised, in all and per inhabitant.',
+  },
+  noFigures: {
+    fr: 'La comparaison apparaît dès que deux territoires ont des chiffres.',
+    en: 'The comparison appears once two territories have figures.',
+  },
+} as const;
+
+export const barWords = {
+  each: { fr: 'par habitant', en: 'per inhabitant' },
+  per100k: { fr: 'pour 100\u202f000 habitants', en: 'per 100,000 inhabitants' },
+  knownFor: {
+    fr: (known: number, all: number) => `${known} territoires sur ${all}`,
+    en: (known: number, all: number) => `${known} territories out of ${all}`,
+  },
+  wholeDirectory: {
+    fr: (names: string) => `Tout l’annuaire compte, faute de périmètre : ${names}.`,
+    en: (names: string) => `The whole directory counts, for lack of an area: ${names}.`,
+  },
+  definition: {
+    fr: 'Chaque territoire compte ce que contient son annuaire ou ce qu’il déclare : un écart peut venir d’un annuaire plus complet. Un chiffre suivi de + est un minimum.',
+    en: 'Each territory counts what its directory holds or what it declares: a gap may come from a fuller directory. A figure followed by + is a minimum.',
+  },
+  perimeter: {
+    fr: 'celui que publie son site ; pour des chiffres déclarés, celui de son label, sinon l’intercommunalité porteuse',
+    en: 'the one that its site publishes; for declared figures, that of its label, or else the intermunicipal body that applied',
+  },
+  source: {
+    fr: 'les territoires, et l’INSEE pour les habitants',
+    en: 'the territories, and INSEE for populations',
+  },
 } as const;
 
 // Programs read these headings: add to them, and never reword one.

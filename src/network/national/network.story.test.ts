@@ -122,6 +122,10 @@ onEmpty(
     assert.deepEqual(await cards('?domain=energy'), ['Beta']);
     assert.deepEqual(await cards(`?commune=Brest&territory=${network.territories[1].id}`), ['Alpha']);
 
+    const bars = (await visitor.get('/labels/reseau/comparaison')).root.querySelectorAll('.finding');
+    const barsOf = (rank) => bars[rank].querySelectorAll('li').map((one) => one.text);
+    assert.deepEqual(barsOf(1), ['Armor 57', 'Iroise 40'], 'a territory without jobs has no bar');
+
     const all = network.territories.map((one) => `avec=${one.id}`).join('&');
     const comparison = await visitor.get(`/labels/reseau/comparaison?${all}`);
     const verdict = (measure) =>

@@ -13,13 +13,12 @@ import { placeText } from '#register/public.ts';
 import { departmentNames } from '#sirene/public.ts';
 import { FigureLink } from '../members/figure.component.tsx';
 import { sourceOf } from '../members/status.rules.ts';
-import { fullAddress, networkPath, siteLink } from '../model/member.rules.ts';
+import { comparisonPath, fullAddress, networkPath, siteLink } from '../model/member.rules.ts';
 import { measureName, measureNames, networkWords, yearSpan } from '../model/messages.ts';
 import type { Measure } from '../model/summary.rules.ts';
 import { nationalWords, tableExportNames } from './messages.ts';
 import { declaredSources, type Network, type Territory } from './network.rules.ts';
 
-export const comparisonPath = '/labels/reseau/comparaison';
 export const shownMeasures = ['companies', 'jobs', 'raised', 'champions'] as const;
 
 type ColumnId = keyof typeof tableExportNames;

@@ -2,7 +2,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { type Task, tab, type WorkspaceSource } from '#kit/http/workspace.ts';
+import { type HomeLine, type Task, tab, type WorkspaceSource } from '#kit/http/workspace.ts';
 import { historyPath, readTerritories, territoryDoubts } from '#label/public.ts';
 import { ownSites } from '#people/public.ts';
 import { historyWords } from '../history/messages.ts';
@@ -13,8 +13,10 @@ import { statusOf } from '../members/status.rules.ts';
 import { yearWords } from '../members/years.messages.ts';
 import { yearsToPublishAgain } from '../members/years.queries.ts';
 import { yearsPath } from '../members/years.rules.ts';
-import { membersPath, ownNetworkPath } from '../model/member.rules.ts';
+import { comparisonPath, membersPath, ownNetworkPath } from '../model/member.rules.ts';
+import { networkWords } from '../model/messages.ts';
 import { networkPermissions } from '../model/permissions.ts';
+import { comparisonWords } from '../national/messages.ts';
 import { territoryWords } from '../territory/messages.ts';
 import { findOffice } from '../territory/queries.ts';
 import { taskWords } from './messages.ts';
@@ -45,16 +47,27 @@ async function correctionTasks(ctx: Ctx): Promise<Task[]> {
   return years === '' ? [] : [{ path: yearsPath, label, due: null }];
 }
 
+async function officeLines(ctx: Ctx): Promise<HomeLine[]> {
+  if ((await listMembers(ctx)).length < 2) return [];
+  const { comparison: label, about: detail } = comparisonWords;
+  return [{ card: networkWords.network, path: comparisonPath, label, detail }];
+}
+
 export const networkWorkspace: WorkspaceSource = {
   dependsOn: ['network', 'label', 'people/organisation'],
   tools: async (viewer, ctx) => {
     if (may(viewer, networkPermissions, 'network.manage'))
-      return [tab('labels', membersPath, memberWords.title)];
+      return [
+        tab('labels', membersPath, memberWords.title),
+        tab('labels', comparisonPath, comparisonWords.tab, [comparisonPath]),
+      ];
     if (!may(viewer, networkPermissions, 'network.join')) return [];
-    const section = (await ownSites(ctx)).has(ctx.territory?.id ?? '') ? 'ownApplications' : 'figures';
-    return [tab(section, ownNetworkPath, territoryWords.title, [ownNetworkPath])];
+    const own = tab('ownApplications', ownNetworkPath, territoryWords.title, [ownNetworkPath]);
+    const hasOwnSite = (await ownSites(ctx)).has(ctx.territory?.id ?? '');
+    return [hasOwnSite ? own : { ...own, section: 'figures', group: 'reports' }];
   },
-  lines: ownSiteLines,
+  lines: (ctx, viewer) =>
+    may(viewer, networkPermissions, 'network.manage') ? officeLines(ctx) : ownSiteLines(ctx),
   tasks: async (ctx, viewer) => {
     if (may(viewer, networkPermissions, 'network.manage'))
       return [...(await officeTasks(ctx)), ...(await historyTasks(ctx)), ...(await correctionTasks(ctx))];
