@@ -10,10 +10,10 @@ story(
     for (const said of ['Pourquoi Digital Grenoble ?', '#DigiGre']) assert.ok(page.text.includes(said), said);
     const history = (await world.visitor().get('/territoire')).text;
     for (const said of ['200 M€', '15 M€', 'équipe de France']) assert.ok(history.includes(said), said);
-    assert.match(history, /500 entreprises/);
-    assert.match(history, /550 entreprises/);
-    assert.match(history, /30 000 emplois/);
-    assert.match(history, /40 000 emplois/);
+    assert.doesNotMatch(history, /[34]0 000 emplois/);
+    const sources = (await world.visitor().get('/chiffres')).text;
+    for (const said of ['500 entreprises', '550 entreprises', '30 000 emplois', '40 000 emplois'])
+      assert.ok(sources.includes(said), said);
     assert.match(history, /montant non connu/);
     assert.match(history, /unanimité moins deux abstentions/);
     assert.doesNotMatch(history, /\b(122|86) (pour|voix|votes)/);

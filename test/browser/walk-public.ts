@@ -13,11 +13,12 @@ export async function citizenReadsWhy(street: Street): Promise<void> {
   await citizen.opens('/');
   await citizen.heading('Pourquoi Digital Grenoble ?');
   await citizen.follows('Le territoire', menuOf(citizen));
-  await citizen.heading('Une ville complète');
+  await citizen.heading('Une ville complète du numérique');
+  await citizen.follows('Chaque chiffre, avec son périmètre, sa source et sa date');
+  await citizen.unfolds('Emplois du numérique');
   const rivals = citizen.part('Emplois du numérique : 7 valeurs différentes');
   assert.match(await wordsOf(rivals), /30 000 emplois.*40 000 emplois.*15 000 emplois/);
-  await citizen.unfolds('D’où vient ce chiffre', rivals);
-  const proof = await wordsOf(rivals.locator('details[open]'));
+  const proof = await wordsOf(rivals);
   for (const term of ['Définition', 'Périmètre', 'Source', 'Date']) assert.ok(proof.includes(term), proof);
   assert.match(proof, /AEPI, Grenoble-Isère.*juin 2014/);
 

@@ -22,11 +22,12 @@ import { upgraded } from './upgraded.ts';
 
 const totem = fileURLToPath(new URL('../../bin/totem.mjs', import.meta.url));
 
-/** That release did not store its pages, so it gets today's. The history is on the territory's page, and definitions with the figures. */
-const movedTo: Readonly<Record<string, string>> = {
-  '/': '/territoire',
-  '/en': '/en/territoire',
-  '/programme': '/chiffres',
+/** That release did not store its pages, so it gets today's. The history is on the territory's page, and rival totals and definitions with the figures. */
+const movedTo: Readonly<Record<string, readonly string[]>> = {
+  '/': ['/territoire', '/chiffres'],
+  '/en': ['/en/territoire', '/en/chiffres'],
+  '/territoire': ['/chiffres'],
+  '/programme': ['/chiffres'],
 };
 
 /** The press page added one year's turnovers, and now adds each company's latest: here, one of 8.3 M€ from the year before. */
@@ -131,7 +132,8 @@ export async function assertAnswers({ label, snapshot, world }: Omit<Upgrade, 'd
   for (const { path, cookie, shows = [], data } of snapshot.answers.filter((one) => !split.includes(one))) {
     const now = await read(visitor, path, cookie);
     const moved = label === '2431bf4-example' ? movedTo[path] : countedApart[`${label} ${path}`];
-    const pages = moved ? [now, await read(visitor, moved, cookie)] : [now];
+    const pages = [now];
+    for (const other of [moved ?? []].flat()) pages.push(await read(visitor, other, cookie));
     // The team's heading for the layers was above the directory's table of layers.
     if (path === '/acteurs') pages.push(await read(visitor, '/territoire/taxonomie', cookie));
     const text = pages.map((one) => one.page?.root.structuredText.replace(/\s+/g, ' ') ?? '').join(' ');

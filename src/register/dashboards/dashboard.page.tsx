@@ -7,6 +7,7 @@ import { memoizedMarkup } from '#kit/cache/memoized-markup.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Fold } from '#kit/ui/fold.tsx';
 import { activeIn, createdIn, isCountUnknown } from '../actors/active-years.rules.ts';
 import { type Drawing, type Href, PictureKey } from '../charts/drawing.component.tsx';
 import { PictureBody } from '../charts/frame.component.tsx';

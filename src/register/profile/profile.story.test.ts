@@ -125,10 +125,13 @@ story('the territory is presented with its sources, and listed actors are never 
     assert.ok(page.text.includes(words), words);
   }
   // Figures about the whole ecosystem come from evidence, rivals side by side.
-  assert.match(page.text, /500.*entreprises/);
-  assert.match(page.text, /550.*entreprises/);
+  const sources = await world
+    .visitor()
+    .follow(page, 'Chaque chiffre, avec son périmètre, sa source et sa date');
+  assert.match(sources.text, /500.*entreprises/);
+  assert.match(sources.text, /550.*entreprises/);
   const english = await world.visitor().get('/en/territoire');
-  assert.match(english.text, /A complete city/);
+  assert.match(english.text, /A complete digital city/);
 });
 
 story('loading the example twice changes nothing', async (world) => {

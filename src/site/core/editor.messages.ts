@@ -179,6 +179,8 @@ export const sectionNames = {
   highlights: { fr: 'Points forts', en: 'Highlights' },
   layers: { fr: 'Blocs superposés', en: 'Stacked blocks' },
   steps: { fr: 'Suite d’étapes', en: 'Sequence of steps' },
+  findings: { fr: 'Constats', en: 'Findings' },
+  chain: { fr: 'Chaîne, de la recherche aux usages', en: 'Chain, from research to applications' },
   totals: { fr: 'Chiffres clés', en: 'Key figures' },
   champions: { fr: 'Champions', en: 'Champions' },
   map: { fr: 'Carte', en: 'Map' },

@@ -35,6 +35,8 @@ export const itemKinds = ['cards', 'highlights', 'layers', 'steps'] as const;
 /** Sections that present a territory. Each has a title of its own until the team gives one. */
 const highlightKinds = [
   'totals',
+  'findings',
+  'chain',
   'champions',
   'map',
   'landscape',

@@ -10,6 +10,7 @@ import {
   actorLogos,
   companiesWithPublicFacts,
   type FactsByType,
+  type Finding,
   factKinds,
   factText,
   type HeadlineType,
@@ -25,6 +26,7 @@ import {
   publicPurchases,
   purchaseText,
   type StoredLogo,
+  sentenceOf,
   slugsBasedHere,
   summaryIn,
   territoryWords,
@@ -39,6 +41,8 @@ export interface Highlight {
   readonly title: string;
   readonly body: VNode;
   readonly more?: { readonly path: string; readonly label: string };
+  /** The one that it shows. Its caption and caveat follow the body. */
+  readonly finding?: Finding;
 }
 
 interface Shown {
@@ -51,9 +55,21 @@ interface Shown {
   readonly url?: string | undefined;
 }
 
-/** The active companies of the latest cohort, those with a logo first, then by funds raised. Without one, the companies that raised most or employ most. */
-export async function champions(visit: Visit, { text }: Section): Promise<Highlight | null> {
+const companiesInRow = 5;
+
+/**
+ * The active companies of the latest cohort, those with a logo first, then by funds raised. Without one, the companies that raised most or employ most.
+ * `isOneRow` keeps the first five, whatever their logo. `finding` gives the title.
+ */
+export async function champions(
+  visit: Visit,
+  { text }: Section,
+  isOneRow: boolean,
+  finding: Finding | undefined,
+): Promise<Highlight | null> {
   const { ctx } = visit;
+  const count = isOneRow ? companiesInRow : companiesShown;
+  const stated = finding && { title: sentenceOf(finding, visit.lang), finding };
   const w = inLang(highlightWords, visit.lang);
   const day = civilDay(ctx.now());
   const [cohort] = await listCohorts(ctx);
@@ -63,8 +79,8 @@ export async function champions(visit: Visit, { text }: Section): Promise<Highli
   if (members.length > 0) {
     const raised = (one: (typeof members)[number]): number => Number(one.headlines.round.quantity);
     const shown = members
-      .toSorted((a, b) => Number(!a.logo) - Number(!b.logo) || raised(b) - raised(a))
-      .slice(0, companiesShown);
+      .toSorted((a, b) => (isOneRow ? 0 : Number(!a.logo) - Number(!b.logo)) || raised(b) - raised(a))
+      .slice(0, count);
     // The section's own text may say once what each name would repeat.
     const isSaid =
       /ficti/.test(text?.[visit.lang] ?? '') && shown.every((one) => isFictitiousName(one.actor.name));
@@ -76,11 +92,12 @@ export async function champions(visit: Visit, { text }: Section): Promise<Highli
       title: w.champions,
       body: await companyCards({ visit, companies: isSaid ? unmarked : shown, first: 'round' }),
       more: { path: '/champions', label: w.allChampions },
+      ...stated,
     };
   }
   const measured = await measureTerritory(ctx, day);
   const { by, slugs: leaders } = leadingCompanies(measured, await companiesWithPublicFacts(ctx));
-  const slugs = by === 'listed' ? await youngestCompanies(ctx, companiesShown) : leaders;
+  const slugs = by === 'listed' ? await youngestCompanies(ctx, count) : leaders.slice(0, count);
   if (slugs.length === 0) return null;
   const [actors, logos, facts] = await Promise.all([
     listedActors(ctx, slugs),
@@ -98,6 +115,7 @@ export async function champions(visit: Visit, { text }: Section): Promise<Highli
     title: w[by],
     body: await companyCards({ visit, companies: shown, first: by === 'headcount' ? by : 'round' }),
     more: { path: '/acteurs', label: w.directory },
+    ...stated,
   };
 }
 

@@ -7,6 +7,8 @@ import { type Activity, activities } from '../core/settings.rules.ts';
 export interface SiteFacts {
   /** Null while nobody has named the site. */
   readonly name: string | null;
+  /** The town after which people would name the territory. */
+  readonly town?: string | null;
   readonly runs: readonly Activity[];
   readonly contacts?: Contacts | null | undefined;
 }
@@ -64,9 +66,10 @@ const openings = {
 
 const text = (id: string, title: Said, body: Said): Section => ({ id, kind: 'text', title, text: body });
 
+const automatic = (...kinds: HighlightKind[]): Section[] => kinds.map((kind) => ({ id: kind, kind }));
+
 /** A site that only presents a territory needs no list of its sections: the page shows them. */
 function homeSections(runs: readonly Activity[]): Section[] {
-  const automatic = (...kinds: HighlightKind[]): Section[] => kinds.map((kind) => ({ id: kind, kind }));
   const programme = runs.includes('programme') ? [calls] : [];
   if (!runs.includes('territory'))
     return [
@@ -106,6 +109,11 @@ function processorsSection(processors: Said | null | undefined): ReturnType<type
   ];
 }
 
+function territoryTitle(name: string | null): Said {
+  if (name === null) return { fr: 'Le territoire', en: 'The territory' };
+  return { fr: `Pourquoi ${name}\u00a0?`, en: `Why ${name}?` };
+}
+
 /** What each page says until somebody edits it. */
 export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageContent>> = {
   home: ({ name, runs }) => ({
@@ -122,16 +130,16 @@ export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageCo
     },
     sections: homeSections(runs),
   }),
-  territory: () => ({
+  territory: ({ name, town }) => ({
     heading: {
-      title: { fr: 'Le territoire', en: 'The territory' },
+      title: territoryTitle(town ?? name),
       lead: {
-        fr: 'Le périmètre, les organisations et les chiffres clés du territoire.',
-        en: 'The territory’s area, organisations and key figures.',
+        fr: 'Nos entreprises, ce qu’elles font et ce qui les distingue.',
+        en: 'Our companies, what they do and what sets them apart.',
       },
-      links: [seeActors, { label: { fr: 'Voir la carte', en: 'See the map' }, address: '/acteurs/carte' }],
     },
     sections: [
+      ...automatic('totals', 'findings', 'champions', 'chain'),
       {
         id: 'perimeter',
         kind: 'perimeter',
@@ -149,6 +157,7 @@ export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageCo
       actors,
       figures,
       { id: 'timeline', kind: 'timeline', title: { fr: 'Les étapes', en: 'The steps' } },
+      ...automatic('join'),
     ],
   }),
   programme: ({ name }) => ({
@@ -224,10 +233,15 @@ export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageCo
   }),
 };
 
-/** A default of earlier releases, which saved pages still hold. */
+/** Defaults of earlier releases, which saved pages still hold. */
 const formerRights: Said = {
   fr: 'Pour accéder à vos données, les faire rectifier ou effacer, ou vous opposer à leur traitement (RGPD, articles 15 à 21), écrivez à l’éditeur indiqué dans les [mentions légales](/mentions-legales). Vous pouvez aussi saisir la CNIL.',
   en: 'To access your data, have it corrected or erased, or object to its processing (GDPR, articles 15 to 21), write to the publisher named in the [legal notice](/mentions-legales). You may also complain to the CNIL.',
+};
+
+const formerTerritoryLead: Said = {
+  fr: 'Le périmètre, les organisations et les chiffres clés du territoire.',
+  en: 'The territory’s area, organisations and key figures.',
 };
 
 /** Every text of the default pages, with its translation. */
@@ -241,6 +255,7 @@ export function isLeftoverTranslation({ fr, en }: Said): boolean {
   const all = [
     openings,
     formerRights,
+    formerTerritoryLead,
     Object.values(defaultPages).map((page) => page({ name: null, runs: activities })),
   ];
   const originals = shippedTexts(all).filter((one) => one.en === en);

@@ -7,16 +7,18 @@ import { formatMonthOfDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { comingMissions } from '#outreach/parts.tsx';
 import { headlineFigures, LargeFigures, mapOverview, pictureSection } from '#register/parts.tsx';
+import { noteText } from '#register/public.ts';
 import type { HighlightKind, Section } from '../core/page.rules.ts';
 import { hrefOf, langOf, PageText, TextLink } from '../core/text.component.tsx';
 import { PostList } from '../posts/list.component.tsx';
 import { listPosts } from '../posts/queries.ts';
+import { chain, findings, NoteMark, type PageCase } from './case.component.tsx';
 import { champions, type Highlight, rounds } from './companies.component.tsx';
 import { highlightWords } from './highlights.messages.ts';
 import { PageImg } from './image.component.tsx';
 
 /** Null while there is nothing to show. */
-type Draw = (visit: Visit, section: Section) => Promise<Highlight | null>;
+type Draw = (visit: Visit, section: Section, shown: PageCase) => Promise<Highlight | null>;
 
 const totals: Draw = async (visit) => {
   const figures = await headlineFigures(visit);
@@ -121,7 +123,9 @@ const join: Draw = async (visit, { text }) => {
 
 const highlights: Readonly<Record<HighlightKind, Draw>> = {
   totals,
-  champions,
+  findings,
+  chain,
+  champions: (visit, section, { isOpening, leading }) => champions(visit, section, isOpening, leading),
   map,
   landscape: picture('landscape', '/acteurs/paysage'),
   links: picture('links', '/acteurs/graphe'),
@@ -139,12 +143,13 @@ export async function drawHighlight(
   kind: HighlightKind,
   section: Section,
   footer: VNode,
+  pageCase: PageCase,
 ): Promise<VNode | null> {
   const { id, title, text } = section;
-  const shown = await highlights[kind](visit, section);
+  const shown = await highlights[kind](visit, section, pageCase);
   if (!shown) return null;
   const links = section.links?.filter((one) => one.address !== shown.more?.path);
-  const isPlain = kind === 'totals' && !title && !text;
+  const isPlain = (kind === 'totals' || kind === 'findings') && !title && !text;
   return (
     <section
       class="page-section home-section"
@@ -160,6 +165,12 @@ export async function drawHighlight(
       </header>
       {text && <PageText visit={visit} text={text} topHeading={3} />}
       {shown.body}
+      {shown.finding && (
+        <p class="case-caption">
+          {shown.finding.caption[visit.lang]}. {shown.finding.caveat?.[visit.lang]}
+          <NoteMark pageCase={pageCase} note={noteText(shown.finding, visit.lang)} />
+        </p>
+      )}
       {links?.map(({ label, address }, at) => (
         <a
           key={address}

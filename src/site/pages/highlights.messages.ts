@@ -1,6 +1,11 @@
 /** Words of the sections that present a territory. */
 export const highlightWords = {
   totals: { fr: 'Chiffres clés', en: 'Key figures' },
+  findings: { fr: 'Ce que disent les chiffres', en: 'What the figures say' },
+  chooseFindings: { fr: 'Choisir les constats', en: 'Choose the findings' },
+  chain: { fr: 'Qui fait quoi', en: 'Who does what' },
+  landscape: { fr: 'Voir le paysage', en: 'See the landscape' },
+  notes: { fr: 'Définitions et sources', en: 'Definitions and sources' },
   largestRounds: { fr: 'Les plus grandes levées', en: 'Largest rounds' },
   champions: { fr: 'Nos champions', en: 'Our champions' },
   allChampions: { fr: 'Tous les champions', en: 'All champions' },

@@ -79,6 +79,8 @@ export const kindLooks: Readonly<Record<SectionKind, KindLook<KindIcon>>> = {
   layers: look('write', 'rows', 'group'),
   documents: look('write', 'rows', 'download'),
   totals: look('data', 'figures', 'chart'),
+  findings: look('data', 'cards', 'chart'),
+  chain: look('data', 'steps', 'group'),
   champions: look('data', 'cards', 'trophy'),
   map: look('data', 'map', 'globe'),
   landscape: look('data', 'rows', 'layout'),

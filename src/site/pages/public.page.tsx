@@ -31,6 +31,7 @@ import { privacyNotice } from '../legal/processing.component.tsx';
 import { readablePage } from '../own-pages/forms.page.tsx';
 import { summaryOfPage } from './added.rules.ts';
 import { announcedLinks } from './announced.component.tsx';
+import { CaseFigures, type PageCase, readCase } from './case.component.tsx';
 import { DraftNotice } from './draft.page.tsx';
 import { loadPage } from './editing.page.ts';
 import { PageFigure, PageImg } from './image.component.tsx';
@@ -75,8 +76,8 @@ export function Hero(props: Props & { readonly signature: Said | undefined }): V
   );
 }
 
-/** The opening of a page that the team added. */
-function Banner(props: Props): VNode {
+/** The opening of a page that the team added, or of the territory's, which has its figures as children. */
+function Banner(props: Props & { readonly children?: ComponentChildren }): VNode {
   const photo = props.heading.images?.[0];
   return (
     <section
@@ -90,6 +91,7 @@ function Banner(props: Props): VNode {
         <Titles {...props} within="hero" />
         <Buttons visit={props.visit} links={offeredLinks(props)} editor={props.editor} />
       </div>
+      {props.children}
       {photo?.credit && <p class="hero-credit">{photo.credit}</p>}
     </section>
   );
@@ -224,7 +226,7 @@ export function showPreview(layout: PageLayout = plainLayout): Screen {
 
 async function drawPage(visit: Visit, shown: Page, layout: PageLayout, edits: boolean): Promise<Response> {
   const { name, content } = shown;
-  const { heading, sections } = content;
+  const { heading } = content;
   const notice = edits && (shown.draft || shown.post?.withdrawn) && (
     <DraftNotice visit={visit} edited={shown} />
   );
@@ -234,12 +236,14 @@ async function drawPage(visit: Visit, shown: Page, layout: PageLayout, edits: bo
     heading,
     editor: edits ? editorPath(visit, shown) : null,
   };
-  const calls = name === 'home' ? await listOpenCalls(visit.ctx, [...callListings, nationalListing]) : [];
-  const drawn = await drawSections(visit, sections, <OpenCalls visit={visit} calls={calls} />);
+  const pageCase = await readCase(visit, shown);
   const about = {
     title: heading.title?.[visit.lang] ?? visit.site.identity.name,
     description: (heading.lead ?? signature)?.[visit.lang] ?? visit.site.identity.name,
   };
+  if (pageCase.isOpening) return page(visit, { ...about, ...(await casePage(top, pageCase, notice)) });
+  const calls = name === 'home' ? await listOpenCalls(visit.ctx, [...callListings, nationalListing]) : [];
+  const drawn = await drawSections(visit, pageCase, <OpenCalls visit={visit} calls={calls} />);
   if (name === 'added')
     return page(visit, {
       ...about,
@@ -293,6 +297,27 @@ async function drawPage(visit: Visit, shown: Page, layout: PageLayout, edits: bo
       </>
     ),
   });
+}
+
+/** The territory's page, where it makes the case. Its other links wait until after the findings, the champions and the chain. */
+async function casePage(
+  top: Props,
+  pageCase: PageCase,
+  notice: ComponentChildren,
+): Promise<Pick<PageOptions, 'layout' | 'body'>> {
+  const { visit } = top;
+  const links = [await applicationCards(visit), await subsections(visit, pages.territory.path)];
+  const further = links.some(Boolean) ? <div class="stack">{links}</div> : undefined;
+  const body = (
+    <>
+      {notice}
+      <Banner {...top}>
+        <CaseFigures visit={visit} pageCase={pageCase} />
+      </Banner>
+      <div class="page case-page">{await drawSections(visit, pageCase, further)}</div>
+    </>
+  );
+  return { layout: 'home', body };
 }
 
 /** Links to the sections that belong under this page. */

@@ -7,6 +7,7 @@ import { Fold } from '#kit/ui/fold.tsx';
 import { RichText } from '#kit/ui/rich-text/rich-text.tsx';
 import { isHighlight, pages, type Section, type SectionKind, sectionAreas } from '../core/page.rules.ts';
 import { hrefOf, langOf, PageText, TextLink } from '../core/text.component.tsx';
+import { CaseNotes, type PageCase } from './case.component.tsx';
 import { drawHighlight } from './highlights.component.tsx';
 import { PageFigure } from './image.component.tsx';
 import { actorLinks } from './items.component.tsx';
@@ -14,13 +15,14 @@ import { pageWords } from './messages.ts';
 import { sectionBodies } from './section-bodies.component.tsx';
 
 /** The territory's page folds dates and procedure. It folds its table of organisations once it has cards to show instead. */
-function foldedKinds({ path }: Visit, sections: readonly Section[]): SectionKind[] {
+function foldedKinds({ path }: Visit, sections: readonly Section[], hasCounts: boolean): SectionKind[] {
   if (path !== pages.territory.path) return [];
   const hasCards = sections.some(({ kind }) => kind === 'cards' || kind === 'highlights');
-  return hasCards ? ['timeline', 'steps', 'actors'] : ['timeline', 'steps'];
+  return hasCards || hasCounts ? ['timeline', 'steps', 'actors'] : ['timeline', 'steps'];
 }
 
-const openingKinds: readonly SectionKind[] = ['highlights', 'cards', 'totals', 'champions'];
+const leadingKinds: readonly SectionKind[] = ['totals', 'findings', 'champions', 'chain'];
+const openingKinds: readonly SectionKind[] = ['highlights', 'cards', ...leadingKinds];
 
 const columnGroups: Partial<Record<SectionKind, string>> = { column: 'text', rounds: 'rows', events: 'rows' };
 
@@ -30,11 +32,12 @@ const columnGroups: Partial<Record<SectionKind, string>> = { column: 'text', rou
  */
 export async function drawSections(
   visit: Visit,
-  sections: readonly Section[],
+  pageCase: PageCase,
   first?: VNode,
 ): Promise<ComponentChildren> {
-  const folded = foldedKinds(visit, sections);
-  const drawn = await Promise.all(sections.map((section) => drawSection(visit, section, folded)));
+  const { sections } = pageCase;
+  const folded = foldedKinds(visit, sections, pageCase.cards.length > 0);
+  const drawn = await Promise.all(sections.map((section) => drawSection(visit, section, folded, pageCase)));
   const rows: ComponentChildren[][] = [];
   let group: string | undefined;
   for (const [at, section] of sections.entries()) {
@@ -46,7 +49,7 @@ export async function drawSections(
   const kinds = sections.filter((_, at) => drawn[at]).map((section) => section.kind);
   const end = kinds.findIndex((kind) => !openingKinds.includes(kind));
   const opening = end < 0 ? kinds : kinds.slice(0, end);
-  const firstAt = opening.findLastIndex((kind) => kind === 'totals' || kind === 'champions') + 1;
+  const firstAt = opening.findLastIndex((kind) => leadingKinds.includes(kind)) + 1;
   if (first) rows.splice(firstAt, 0, [first]);
   return (
     <>
@@ -60,6 +63,7 @@ export async function drawSections(
         ),
       )}
       {sections.some((section, at) => drawn[at] && showsMarks(section)) && <MarksKey visit={visit} />}
+      <CaseNotes visit={visit} pageCase={pageCase} />
     </>
   );
 }
@@ -72,13 +76,14 @@ async function drawSection(
   visit: Visit,
   section: Section,
   folded: readonly SectionKind[],
+  pageCase: PageCase,
 ): Promise<VNode | null> {
   const { id, kind } = section;
   const title = section.title ?? (kind === 'documents' ? pageWords.documents : undefined);
   const { lang } = visit;
   if (!isOffered(visit.ctx, { area: sectionAreas[kind] })) return null;
   const sources = <Sources visit={visit} section={section} />;
-  if (isHighlight(kind)) return drawHighlight(visit, kind, section, sources);
+  if (isHighlight(kind)) return drawHighlight(visit, kind, section, sources, pageCase);
   const body = await sectionBodies[kind]?.(visit, section);
   if (body === false) return null;
   const heading = title && (
