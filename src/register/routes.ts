@@ -18,6 +18,7 @@ import { leadingOn, registerMergeRoutes } from './duplicates/routes.ts';
 import { editingRoutes } from './editing/routes.ts';
 import { exposureRoutes } from './exposures/routes.ts';
 import { figuresRoutes } from './figures/routes.ts';
+import { findingRoutes } from './findings/routes.ts';
 import { followingRoutes } from './following/routes.ts';
 import { importsRoutes } from './imports/routes.ts';
 import { inboxRoutes } from './inbox/routes.ts';
@@ -68,6 +69,7 @@ export function registerRoutes(
     ...companyFactsRoutes,
     ...openDataRoutes,
     ...dashboardsRoutes,
+    ...findingRoutes,
     ...linksRoutes,
     ...importsRoutes,
     ...logoRoutes.map(leadingToOwnPage),

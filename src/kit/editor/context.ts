@@ -9,7 +9,7 @@ export interface EditorContext {
   readonly syntax: Syntax;
   readonly images: string | undefined;
   readonly imageBytes: number;
-  readonly blocks: readonly { readonly id: string; readonly label: string }[];
+  readonly blocks: readonly { readonly id: string; readonly label: string; readonly caption?: string }[];
   readonly blockPreviews: string | undefined;
   /** Under the toolbar: what could not be done or kept. */
   readonly notice: HTMLElement;

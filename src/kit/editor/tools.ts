@@ -104,10 +104,10 @@ function insertionTools(context: EditorContext): Tool[] {
   const w = words();
   const picture = always((view) => chooseFile(pictureAccept, (file) => addPicture(view, context, file)));
   const docx = always((view) => chooseFile('.docx', (file) => void importDocx(view, context, file)));
-  const blocks = context.blocks.map(({ id, label }) => ({
+  const blocks = context.blocks.map(({ id, label, caption = label }) => ({
     label,
     run: always((view) => {
-      const block = nodes.embed.create({ kind: 'block', id, label });
+      const block = nodes.embed.create({ kind: 'block', id, label: caption });
       view.dispatch(insertBlocks(view.state.tr, [block]).scrollIntoView());
     }),
   }));

@@ -24,6 +24,7 @@ export interface SvgFile {
 const margin = 24;
 const lineHeight = 18;
 const headHeight = 56;
+const titleHeight = 30;
 
 /** An svg element as well-formed XML, whatever its texts hold. */
 export function renderSvg(svg: VNode): string {
@@ -79,7 +80,8 @@ export function svgFile(file: SvgFile, name: string): Response {
 function standaloneSvg(file: SvgFile): string {
   const width = file.width + 2 * margin;
   const lines = file.lines.flatMap((line) => folded(line, Math.floor(file.width / 6.2)));
-  const top = headHeight + margin;
+  const titles = folded(file.title, Math.floor(file.width / 12));
+  const top = headHeight + (titles.length - 1) * titleHeight + margin;
   const height = top + file.height + margin + lines.length * lineHeight + margin;
   const markup = renderSvg(
     <svg
@@ -93,9 +95,11 @@ function standaloneSvg(file: SvgFile): string {
       <title>{file.title}</title>
       <style dangerouslySetInnerHTML={{ __html: standaloneStyle() }} />
       <rect class="p-paper" width={width} height={height} />
-      <text class="p-title" x={margin} y={headHeight}>
-        {file.title}
-      </text>
+      {titles.map((line, rank) => (
+        <text key={line} class="p-title" x={margin} y={headHeight + rank * titleHeight}>
+          {line}
+        </text>
+      ))}
       {cloneElement(file.picture, { x: margin, y: top, width: file.width, height: file.height })}
       {lines.map((line, rank) => (
         <text
@@ -113,7 +117,7 @@ function standaloneSvg(file: SvgFile): string {
 }
 
 /** Drawing programs do not fold text: long sentences are cut between words. */
-function folded(line: string, letters: number): string[] {
+export function folded(line: string, letters: number): string[] {
   const lines: string[] = [];
   let current = '';
   for (const word of line.split(' ')) {

@@ -16,6 +16,7 @@ const texts = z.object({
     .array(z.object({ label: line, text: line, value: z.number().nullable(), note: line }))
     .min(1)
     .max(200),
+  remark: text.optional(),
   definition: text,
   perimeter: text,
   source: text,

@@ -10,11 +10,12 @@ export function pictureName({ id, format }: Omit<ShownFile, 'sha256'>): string {
 }
 
 export function sourceLine(block: AnswerBlock, lang: Lang): string {
-  const { source, perimeter } = block[lang];
+  const { remark, source, perimeter } = block[lang];
+  const start = remark ? `${remark} ${perimeter.charAt(0).toUpperCase()}${perimeter.slice(1)}` : perimeter;
   const day = formatPartialDate(block.day, lang);
   return lang === 'fr'
-    ? `${perimeter}, au ${day}. Source\u00a0: ${source}.`
-    : `${perimeter}, as of ${day}. Source: ${source}.`;
+    ? `${start}, au ${day}. Source\u00a0: ${source}.`
+    : `${start}, as of ${day}. Source: ${source}.`;
 }
 
 /** A caption that was left as proposed follows the reader's language. */

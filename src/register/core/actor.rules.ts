@@ -110,6 +110,7 @@ const reserved = new Set([
   'activites',
   'tableau',
   'comparaison',
+  'constats',
   'chiffres',
   'faits-entreprises',
   'indicateurs',

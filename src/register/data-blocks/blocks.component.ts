@@ -29,19 +29,23 @@ import type { Indicator } from '../model/indicator.rules.ts';
 import { localActors } from '../model/local-filter.rules.ts';
 import { localRows } from '../places/local-rows.queries.ts';
 import { headlineFigures, type LargeFigure } from '../profile/headline-figures.component.tsx';
+import { findingBlock, findingChoices } from './finding.component.ts';
 import { blockWords } from './messages.ts';
 import { type PictureId, pictureSvg, territoryPicture } from './pictures.component.ts';
-import type { BlockItem, BlockTexts, DirectoryBlock } from './rules.ts';
+import {
+  type BlockChoice,
+  type BlockItem,
+  type BlockTexts,
+  type DirectoryBlock,
+  findingPrefix,
+} from './rules.ts';
 
 const sourcesMax = 4;
 const townsMax = 8;
 const href = (path: string): string => path;
 
 /** The blocks that this territory's directory can fill. */
-export async function directoryBlockChoices(
-  reader: Ctx,
-  lang: Lang,
-): Promise<{ id: string; label: string }[]> {
+export async function directoryBlockChoices(reader: Ctx, lang: Lang): Promise<BlockChoice[]> {
   const ctx = publicReader(reader);
   const charts = (await localRows(ctx)).length === 0 ? [] : (await readCharts(ctx))[lang];
   return [
@@ -50,12 +54,14 @@ export async function directoryBlockChoices(
       .filter((chart) => chart.values().length > 1)
       .map((chart) => ({ id: chartId(chart), label: chartTitle(chart, lang) })),
     ...(await observatoryChoices(ctx, lang)),
+    ...(await findingChoices(ctx, lang)),
   ];
 }
 
 /** Null for an unknown id, and where the directory has nothing to show. */
 export async function directoryBlock(reader: Ctx, id: string): Promise<DirectoryBlock | null> {
   const ctx = publicReader(reader);
+  if (id.startsWith(findingPrefix)) return findingBlock(ctx, id);
   const measured = await measureTerritory(ctx, civilDay(ctx.now()));
   if (id === 'figures') return figuresBlock(ctx, measured);
   if (id === 'map') return mapBlock(ctx, measured);

@@ -17,6 +17,8 @@ export interface BlockItem {
 export interface BlockTexts {
   readonly title: string;
   readonly items: readonly BlockItem[];
+  /** What must be read with its values. It is printed before its source. */
+  readonly remark?: string | undefined;
   readonly definition: string;
   readonly perimeter: string;
   readonly source: string;
@@ -36,3 +38,13 @@ export interface DirectoryBlock {
   readonly isWide?: boolean | undefined;
   readonly credit?: string;
 }
+
+export interface BlockChoice {
+  readonly id: string;
+  readonly label: string;
+  /** What is written in the text with it, where that is not its label. */
+  readonly caption?: string;
+}
+
+/** Starts the id of a finding's block. Its key follows. */
+export const findingPrefix = 'finding-';

@@ -70,6 +70,7 @@ export const directoryPages: PublicPages = {
     '/acteurs/tableau/parcours/:figure',
     '/donnees/registre',
     '/donnees/registre/:number',
+    '/territoire/constats/:key',
     '/territoire/perimetre',
     '/territoire/taxonomie',
     '/territoire/adherer',

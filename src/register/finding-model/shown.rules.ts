@@ -2,7 +2,7 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import { formatNumber, roundedPercent } from '#kit/base/numbers.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import type { Finding } from './finding.rules.ts';
+import { type Finding, type FindingPicture, inBoth, type PictureItem } from './finding.rules.ts';
 
 const dotsMax = 100;
 
@@ -22,9 +22,31 @@ export function dotsText(dots: { readonly count: number; readonly total: number 
   return lang === 'fr' ? `${text} (un point pour 1\u00a0%)` : `${text} (one dot for 1%)`;
 }
 
+/** Its values, for a reader who does not get the picture. */
+export function itemsOf(picture: FindingPicture): readonly PictureItem[] {
+  if (picture.kind !== 'dots') return picture.items;
+  const item = (fr: string, en: string, value: number): PictureItem => ({
+    label: { fr, en },
+    value,
+    text: inBoth((lang) => formatNumber(value, lang)),
+  });
+  return [
+    item('Nombre', 'Count', picture.count),
+    item('Sur un total de', 'Out of a total of', picture.total),
+  ];
+}
+
+/** What must be read with its values: the caption and the caveat. */
+export function remarkText({ caption, caveat }: Pick<Finding, 'caption' | 'caveat'>, lang: Lang): string {
+  return `${caption[lang]}.${caveat ? ` ${caveat[lang]}` : ''}`;
+}
+
+export function datedSource({ note }: Pick<Finding, 'note'>, lang: Lang): string {
+  return `${note.source[lang]}, ${formatPartialDate(note.day, lang)}`;
+}
+
 /** Its definition, perimeter, source and date, as one paragraph. */
 export function noteText({ note }: Pick<Finding, 'note'>, lang: Lang): string {
   const [perimeter, source] = lang === 'fr' ? ['Périmètre\u00a0:', 'Source\u00a0:'] : ['Area:', 'Source:'];
-  const day = formatPartialDate(note.day, lang);
-  return `${note.definition[lang]} ${perimeter} ${note.perimeter[lang]}. ${source} ${note.source[lang]}, ${day}.`;
+  return `${note.definition[lang]} ${perimeter} ${note.perimeter[lang]}. ${source} ${datedSource({ note }, lang)}.`;
 }

@@ -10,7 +10,6 @@ import { found } from '#kit/http/stop.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { owned, territoryOf } from '../core/territory.queries.ts';
 import { type Finding, inBoth, sentenceOf } from '../finding-model/finding.rules.ts';
-import { keptRows } from './queries.ts';
 import { type Rewording, reworded } from './rewording.rules.ts';
 
 type Done = Promise<Result<null, Repeated>>;
@@ -70,12 +69,11 @@ export function removeFinding(ctx: Ctx, key: string, once: string): Done {
   );
 }
 
-export function moveFinding(ctx: Ctx, key: string, step: -1 | 1, once: string): Done {
-  return change(ctx, 'territory_finding.moved', once, async (tx) => {
-    const keys = (await keptRows({ ...ctx, db: tx })).map((row) => row.key);
-    const at = keys.indexOf(key);
-    const order = at < 0 ? keys : keys.toSpliced(at, 1).toSpliced(Math.max(0, at + step), 0, key);
-    await sql`update register.kept_finding set position = array_position(${order}::text[], key)
-      where ${owned(ctx)} and key = any(${order}::text[])`.execute(tx);
-  });
+/** It changes places with its neighbour. */
+export function moveFinding(ctx: Ctx, key: string, neighbour: string, once: string): Done {
+  return change(ctx, 'territory_finding.moved', once, (tx) =>
+    sql`update register.kept_finding as one set position = other.position from register.kept_finding as other
+      where ${owned(ctx, 'one')} and other.territory_id = one.territory_id
+        and (one.key, other.key) in ((${key}, ${neighbour}), (${neighbour}, ${key}))`.execute(tx),
+  );
 }

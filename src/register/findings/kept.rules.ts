@@ -6,7 +6,11 @@ import { type Rewording, reworded, stillHolds } from './rewording.rules.ts';
 export const findingsPath = '/acteurs/constats';
 
 export function publicFindingPath(key: string): string {
-  return `/constats/${key}`;
+  return `/territoire/constats/${key}`;
+}
+
+export function pictureFilePath(key: string): string {
+  return `${publicFindingPath(key)}?format=png`;
 }
 
 export interface KeptRow {

@@ -5,7 +5,7 @@ import type { Finding } from '../finding-model/finding.rules.ts';
 import { checkKept, type KeptFinding, type KeptRow } from './kept.rules.ts';
 import { proposedFindings } from './proposals.queries.ts';
 
-export async function keptRows(ctx: Reader): Promise<KeptRow[]> {
+async function keptRows(ctx: Reader): Promise<KeptRow[]> {
   const { rows } = await sql<KeptRow>`select key, last_read as "lastRead", rewording
     from register.kept_finding where ${owned(ctx)} order by position, key`.execute(ctx.db);
   return rows;
@@ -15,7 +15,8 @@ export async function keptRows(ctx: Reader): Promise<KeptRow[]> {
 export async function checkedFindings(ctx: Ctx): Promise<KeptFinding[]> {
   const rows = await keptRows(ctx);
   const proposals = rows.length === 0 ? [] : await proposedFindings(ctx);
-  return rows.map((row) => checkKept(row, proposals));
+  // The team's words are about its own perimeter. Counted in other places, such as a candidature's, a finding has Totem's.
+  return rows.map((row) => checkKept(ctx.places ? { ...row, rewording: null } : row, proposals));
 }
 
 /** What the public may see: kept, still supported and publishable, in the team's order and words. */

@@ -70,7 +70,7 @@ export function rewordingOf(finding: Finding, typed: Said): Result<Rewording | n
   let isFixed = false;
   for (const lang of languages) {
     if (['', spaced(sentenceOf(finding, lang))].includes(spaced(typed[lang]))) continue;
-    const { text, isAmbiguous } = withLiveValues(typed[lang].trim(), finding, lang);
+    const { text, isAmbiguous } = withLiveValues(typed[lang].replace(/\s*\n\s*/g, ' ').trim(), finding, lang);
     const [constants, printed] = [numbersIn(finding.sentence[lang]), numbersIn(printedTexts(finding, lang))];
     const number = text.match(numberPattern)?.find((one) => !printed.includes(one.replace(/\s/g, '')));
     if (number) unknown.push({ lang, number });

@@ -41,6 +41,9 @@ import { editWords } from '../editing/messages.ts';
 import { exposureWords } from '../exposures/messages.ts';
 import { exposuresPath } from '../exposures/page.tsx';
 import { countExposures } from '../exposures/queries.ts';
+import { findingsPath as keptFindingsPath } from '../findings/kept.rules.ts';
+import { findingWords } from '../findings/messages.ts';
+import { checkedFindings } from '../findings/queries.ts';
 import { followUpRows } from '../follow-ups/home.page.tsx';
 import { inboxPath } from '../inbox/decision.rules.ts';
 import { inboxWords } from '../inbox/messages.ts';
@@ -187,7 +190,7 @@ const changes: readonly ChangeKind[] = [
 
 /** Both roles of a territory's team have every tool of the register but the download. None of its tasks has a deadline. */
 export const workspace: SourceWithCards = {
-  dependsOn: ['register', 'sirene'],
+  dependsOn: ['register', 'sirene', 'champions'],
   // An empty directory has its first steps instead.
   taskRows: async (visit) =>
     visit.ctx.territory &&
@@ -224,11 +227,13 @@ export const workspace: SourceWithCards = {
         countDoubts(ctx, civilDay(ctx.now())),
       ]);
     const stale = [...staleByKind.values()].reduce((a, b) => a + b, 0);
+    const withdrawn = (await checkedFindings(ctx)).filter((one) => one.withdrawal);
     return [
       ...queue(accessReviewPath, (await readUnreviewedAccess(ctx)).length, mergeAccessWords.reviewTitle),
       ...queue(addressQuestionsPath, (await readAddressQuestions(ctx)).length, addressQuestionWords.title),
       ...(await unreachableDuesTasks(ctx)),
       ...queue(exposuresPath, exposures, exposureWords.title),
+      ...queue(keptFindingsPath, withdrawn.length, findingWords.task),
       ...drafts.map(({ id, title }) => ({
         path: `/acteurs/imports/${id}`,
         label: { fr: `Terminer l’import « ${title} »`, en: `Finish importing “${title}”` },

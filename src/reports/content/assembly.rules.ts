@@ -139,7 +139,7 @@ export interface Omission {
 export function omissionsOf(material: Material): Omission[] {
   const { hiddenSections, headlines = [] } = material.settings;
   return dataSections.flatMap((section): Omission[] => {
-    if (hiddenSections.includes(section)) return [];
+    if (section === 'findings' || hiddenSections.includes(section)) return [];
     const chosen = chosenIn(section, material);
     const known = new Set(chosen.filter(isKnown).map((one) => one.key));
     if (known.size === 0) {

@@ -29,6 +29,7 @@ import {
 import { cohortMeasures } from './cohort.component.ts';
 import { cohortShown } from './cohorts.rules.ts';
 import { withoutRepeatedCommitments } from './commitments.rules.ts';
+import { findingMeasures } from './findings.component.ts';
 import { fundingMeasures } from './funding.component.ts';
 import { availableHeadlines, defaultHeadlines, withNotesInReadingOrder } from './headlines.rules.ts';
 import { introductionMeasures } from './introductions.component.ts';
@@ -85,7 +86,7 @@ export async function draftContent(
     settings,
     titleOf: sectionTitle,
     measures: withoutRepeatedCommitments(
-      [...measuresOf(data), ...map, ...sinceLabel, ...observatory],
+      [...measuresOf(data), ...map, ...sinceLabel, ...observatory, ...(await findingMeasures(ctx, data))],
       settings,
     ),
     published: published.filter(

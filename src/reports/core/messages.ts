@@ -4,6 +4,7 @@ import type { Measure, SectionKey } from './rules.ts';
 export const sectionTitles: Readonly<Record<SectionKey, Said>> = {
   introduction: { fr: 'Édito', en: 'Foreword' },
   highlights: { fr: 'Faits marquants', en: 'Highlights' },
+  findings: { fr: 'Ce qui distingue le territoire', en: 'What sets the territory apart' },
   companies: { fr: 'Entreprises', en: 'Companies' },
   map: { fr: 'Sur la carte', en: 'On the map' },
   jobs: { fr: 'Emplois et chiffre d’affaires', en: 'Jobs and turnover' },

@@ -7,6 +7,7 @@ export const publicPath = '/rapports-annuels';
 export const reportsTopic = 'reports/published';
 
 export const dataSections = [
+  'findings',
   'cohort',
   'companies',
   'map',
@@ -19,7 +20,8 @@ export const dataSections = [
   'results',
   'goals',
 ] as const;
-export type DataSection = (typeof dataSections)[number];
+/** Those that the preview names when they are empty. Keeping findings is a choice. */
+export type DataSection = Exclude<(typeof dataSections)[number], 'findings'>;
 export const sectionKeys = ['introduction', 'highlights', ...dataSections, 'outlook'] as const;
 export type SectionKey = (typeof sectionKeys)[number];
 

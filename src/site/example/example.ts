@@ -6,6 +6,8 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { nobody, type Role, type Viewer } from '#kit/context/viewer.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { findScopeBySlug } from '#people/public.ts';
+import { proposedFindings } from '#register/public.ts';
+import { keepFindings } from '#register/writes.ts';
 import type { Identity } from '../core/identity.rules.ts';
 import type { Contacts } from '../core/legal.rules.ts';
 import type { PageContent } from '../core/page.rules.ts';
@@ -19,6 +21,8 @@ interface SiteExample {
   readonly territory: string;
   readonly identity: Identity;
   readonly contacts: Contacts;
+  /** The keys of those that the team keeps. */
+  readonly findings: readonly string[];
   readonly pages: Readonly<Record<'home' | 'territory' | 'programme', PageContent>>;
   readonly posts: readonly {
     slug: string;
@@ -74,6 +78,9 @@ export async function loadSiteExample(ctx: Ctx): Promise<number> {
       await savePage(site, editor, { name, number: 0 }, example.pages[name], exampleId(`page/${name}`)),
     );
   }
+  const proposed = await proposedFindings(own);
+  const kept = example.findings.flatMap((key) => proposed.filter((one) => one.key === key));
+  results.push(await keepFindings(own, kept, null));
   results.push(await saveLegalSetting(ctx, 'contacts', example.contacts));
   results.push(await saveIdentity(own, lead, example.identity));
   return results.filter((result) => result.ok).length;

@@ -1,4 +1,4 @@
-// What a territory's mailings show of its site: cards of posts and events, and the lines of their footer.
+// What a territory's mailings show of its site: cards of posts, events and findings, and the lines of their footer.
 import { eventIn, findEventAt, picturePath, publicPlace, whenAndZone } from '#events/public.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { present } from '#kit/base/result.ts';
@@ -15,7 +15,14 @@ import {
   type MailingDetails,
   type SenderLook,
 } from '#people/public.ts';
-import { isSubscriber } from '#register/public.ts';
+import {
+  datedSource,
+  findingItems,
+  isSubscriber,
+  keptFinding,
+  remarkText,
+  sentenceOf,
+} from '#register/public.ts';
 import { senderLookOf } from '../core/mail-look.queries.ts';
 import { isRoot, sitePath, siteState } from '../core/site.queries.ts';
 import { imagePath } from '../posts/content.component.tsx';
@@ -59,35 +66,59 @@ async function eventCard(ctx: Ctx, address: string): Promise<Content | null> {
   };
 }
 
+/** Its values are written out, since many mail programs hide pictures. */
+async function findingCard(ctx: Ctx, key: string): Promise<Content | null> {
+  const finding = await keptFinding(ctx, key);
+  if (!finding) return null;
+  const values = (lang: Lang): string =>
+    findingItems(finding.picture)
+      .map(({ label, text }) =>
+        finding.picture.kind === 'steps'
+          ? `${text[lang]} ${label[lang]}`
+          : w.value[lang](label[lang], text[lang]),
+      )
+      .join(' · ');
+  return {
+    title: both((lang) => sentenceOf(finding, lang)),
+    when: both((lang) => w.source[lang](datedSource(finding, lang))),
+    summary: both((lang) => `${values(lang)}. ${remarkText(finding, lang)}`),
+    button: w.openFinding,
+    picture: null,
+  };
+}
+
+const cardReaders = { actualites: postCard, agenda: eventCard, 'territoire/constats': findingCard } as const;
+
 interface OwnLink {
   readonly url: string;
-  readonly isEvent: boolean;
+  readonly section: keyof typeof cardReaders;
   readonly key: string;
   /** False while posts, or events, are switched off. */
   readonly isOffered: boolean;
 }
 
-/** Those of this instance's addresses that have the form of a post's or an event's in `ctx.territory`. */
+/** Those of this instance's addresses that have the form of a post's, an event's or a finding's in `ctx.territory`. */
 async function ownLinks(ctx: Ctx, urls: readonly string[]): Promise<OwnLink[]> {
   const { territory } = ctx;
   if (!territory || urls.length === 0) return [];
   const state = await siteState(ctx);
   return [...new Set(urls.filter((one) => URL.canParse(one)))].flatMap((url) => {
     const { slug, path } = splitScope(new URL(url).pathname.replace(/^\/en(?=\/)/, ''));
-    const [, section, key = ''] = /^\/(actualites|agenda)\/([\w-]+)$/.exec(path) ?? [];
+    const [, name, key = ''] = /^\/(actualites|agenda|territoire\/constats)\/([\w-]+)$/.exec(path) ?? [];
     const isOwn = slug === null ? isRoot(state, territory) : slug === territory.slug;
-    const isEvent = section === 'agenda';
-    return section && isOwn
-      ? { url, isEvent, key, isOffered: hasArea(state, isEvent ? 'events' : 'posts') }
-      : [];
+    if (!name || !isOwn) return [];
+    const section = name as OwnLink['section'];
+    const isOffered =
+      section === 'territoire/constats' || hasArea(state, section === 'agenda' ? 'events' : 'posts');
+    return { url, section, key, isOffered };
   });
 }
 
-/** For those of this instance's addresses that lead to a published post or event of `ctx.territory`. */
+/** For those of this instance's addresses that lead to a published post, event or finding of `ctx.territory`. */
 export async function readCards(ctx: Ctx, urls: readonly string[]): Promise<MailCard[]> {
   const cards: MailCard[] = [];
-  for (const { url, isEvent, key, isOffered } of await ownLinks(ctx, urls)) {
-    const card = isOffered && (await (isEvent ? eventCard : postCard)(ctx, key));
+  for (const { url, section, key, isOffered } of await ownLinks(ctx, urls)) {
+    const card = isOffered && (await cardReaders[section](ctx, key));
     if (!card) continue;
     const path = card.picture && sitePath(await siteState(ctx), ctx.territory, card.picture.path);
     cards.push({ ...card, picture: card.picture && path ? { ...card.picture, path } : null, url });
@@ -97,11 +128,11 @@ export async function readCards(ctx: Ctx, urls: readonly string[]): Promise<Mail
 
 async function doubtAbout(
   ctx: Ctx,
-  { isEvent, key, isOffered }: OwnLink,
+  { section, key, isOffered }: OwnLink,
 ): Promise<Omit<DoubtfulLink, 'url'> | null> {
   const unpublished = { kind: 'unpublished', title: null } as const;
   if (!isOffered) return unpublished;
-  if (!isEvent) return (await postCard(ctx, key)) ? null : unpublished;
+  if (section !== 'agenda') return (await cardReaders[section](ctx, key)) ? null : unpublished;
   const event = await findEventAt(ctx, key);
   if (!event) return unpublished;
   const { title, state } = event;

@@ -13,4 +13,10 @@ export const newsMailWords = {
   register: { fr: 'S’inscrire', en: 'Register' },
   membersOnly: { fr: 'Réservé aux adhérents', en: 'Members only' },
   open: { fr: 'Voir l’événement', en: 'View the event' },
+  openFinding: { fr: 'Voir le graphique', en: 'See the chart' },
+  value: {
+    fr: (label: string, value: string) => `${label}\u00a0: ${value}`,
+    en: (label: string, value: string) => `${label}: ${value}`,
+  },
+  source: { fr: (name: string) => `Source\u00a0: ${name}`, en: (name: string) => `Source: ${name}` },
 } as const;

@@ -61,6 +61,7 @@ export const registerSamples: Readonly<Record<string, string | null>> = {
   '/territoire/mises-en-relation.xlsx': null,
   '/territoire/mises-en-relation.csv': null,
   '/territoire/presse.pdf': null,
+  '/territoire/constats/:key': '/territoire/constats/chain',
   '/territoire/taxonomie/:id': null,
   '/territoire/logos/import/:id': null,
   '/logos/acteurs/:hash': null,

@@ -1,6 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
+import { findingPrefix } from '#register/public.ts';
 import { ownDossier } from '../../candidatures/access.page.ts';
 import { dossierFrame } from '../../candidatures/navigation.component.tsx';
 import { importedPrefix } from '../../model/rich-answer.rules.ts';
@@ -28,7 +29,13 @@ export const showBlock: Screen = async (visit) => {
         {block ? (
           <BlockContent visit={visit} block={block} images={draftImages(candidature.slug)} />
         ) : (
-          <p>{id === championsId ? w.publishChampions : w.fillDirectory}</p>
+          <p>
+            {id === championsId
+              ? w.publishChampions
+              : id.startsWith(findingPrefix)
+                ? w.keepFinding
+                : w.fillDirectory}
+          </p>
         )}
         {block && !id.startsWith(importedPrefix) && <p class="answer-note">{w.follows}</p>}
       </div>

@@ -9,6 +9,7 @@ import { type Embed, embedSource, type RichPart, richParts } from '#kit/formats/
 import type { FormScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import type { BlockChoice } from '#register/public.ts';
 import { ownDossier } from '../../candidatures/access.page.ts';
 import { dossierFrame } from '../../candidatures/navigation.component.tsx';
 import type { Candidature } from '../../candidatures/queries.ts';
@@ -20,7 +21,7 @@ import { findAnswer } from '../draft.queries.ts';
 import { storePicture } from './actions.ts';
 import { embedRefusals, embedWords } from './messages.ts';
 import { pictureRefusals } from './pictures.page.ts';
-import { type BlockChoice, blockChoices } from './resolve.queries.ts';
+import { blockChoices } from './resolve.queries.ts';
 
 interface Inserting {
   readonly candidature: Candidature;
@@ -80,7 +81,7 @@ export const insertForm: FormScreens = fieldScreens({
     if (image && !image.ok) return refuse(...image.refusals.map((code) => ({ field: 'files', code })));
     const saved = await findAnswer(ctx, candidature.id, question.key);
     let text = editableText(saved);
-    if (block) text = withEmbed(text, { kind: 'block', ...block });
+    if (block) text = withEmbed(text, { kind: 'block', id: block.id, label: block.caption ?? block.label });
     if (image) text = withEmbed(text, { kind: 'image', id: image.value.id, label: description });
     const done = await saveAnswer(ctx, viewer, {
       slug: candidature.slug,

@@ -4,6 +4,10 @@ export const embedWords = {
   ...richTextWords,
   missingImage: { fr: 'Image manquante', en: 'Missing picture' },
   missingBlock: { fr: 'Données non disponibles', en: 'No data available' },
+  keepFinding: {
+    fr: 'Ce constat n’est plus publié. La page « Constats » du territoire dit pourquoi.',
+    en: 'This finding is no longer published. The territory’s “Findings” page says why.',
+  },
   fillDirectory: {
     fr: 'Rien à afficher pour l’instant. Ce bloc se remplira quand l’annuaire public du territoire aura ces données.',
     en: 'Nothing to show yet. This block will fill in once the territory’s public directory has this data.',
@@ -18,7 +22,7 @@ export const embedWords = {
   },
   definition: { fr: 'Définition', en: 'Definition' },
   notDrawn: { fr: (row: string) => `${row}, hors graphique :`, en: (row: string) => `${row}, not drawn:` },
-  values: { fr: 'Les nombres et les premiers noms', en: 'The counts and the first names' },
+  values: { fr: 'Les valeurs de l’image', en: 'The picture’s values' },
   mapAlt: {
     fr: 'Carte du nombre d’entreprises par commune. La liste qui suit donne les principales.',
     en: 'Map of the number of companies in each town. The list that follows gives the main ones.',

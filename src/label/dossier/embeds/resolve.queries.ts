@@ -7,7 +7,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { directoryBlock, directoryBlockChoices } from '#register/parts.tsx';
-import { lowerBoundWords } from '#register/public.ts';
+import { type BlockChoice, lowerBoundWords } from '#register/public.ts';
 import type { Candidature } from '../../candidatures/queries.ts';
 import { countPersonalSupporters } from '../../letters/offers/queries.ts';
 import type { AnswerBlock, AnswerImage, DossierAsset, RichAnswer } from '../../model/rich-answer.rules.ts';
@@ -19,11 +19,6 @@ import { communityBlock, communityId, communityWords } from './community.queries
 import { readAssets } from './queries.ts';
 
 type Dossier = Pick<Candidature, 'id'>;
-
-export interface BlockChoice {
-  readonly id: string;
-  readonly label: string;
-}
 
 export async function blockChoices(reader: Ctx, dossier: Dossier, lang: Lang): Promise<BlockChoice[]> {
   const ctx = await directoryReader(reader, dossier.id);

@@ -1,0 +1,84 @@
+import type { Said } from '#kit/base/i18n.ts';
+import type { Withdrawal } from './kept.rules.ts';
+
+export const findingWords = {
+  title: { fr: 'Constats', en: 'Findings' },
+  lead: {
+    fr: 'Ce que vos données permettent d’affirmer sur le territoire. Un constat n’est public qu’une fois retenu, et ses chiffres suivent les données.',
+    en: 'What your data lets you say about the territory. A finding is public only once you keep it, and its figures follow the data.',
+  },
+  kept: { fr: 'Retenus', en: 'Kept' },
+  keptHint: {
+    fr: 'Votre site et votre rapport annuel les montrent dans cet ordre. Un dossier les propose parmi ses données. Dans un courriel, collez l’adresse d’un constat seule sur sa ligne.',
+    en: 'Your site and your annual report show them in this order. A dossier offers them among its data. In an e-mail, paste a finding’s address on a line of its own.',
+  },
+  withdrawn: { fr: 'Retirés de la publication', en: 'Withdrawn from publication' },
+  proposed: { fr: 'Proposés', en: 'Proposed' },
+  keep: { fr: 'Retenir', en: 'Keep' },
+  keepBest: { fr: 'Retenir les trois premiers', en: 'Keep the first three' },
+  up: { fr: 'Monter', en: 'Move up' },
+  down: { fr: 'Descendre', en: 'Move down' },
+  remove: { fr: 'Ne plus retenir', en: 'Stop keeping' },
+  reword: { fr: 'Reformuler', en: 'Reword' },
+  rewordHint: {
+    fr: 'Les chiffres du constat que vous citez suivront les données. Videz une phrase pour revenir à celle de Totem.',
+    en: 'The finding’s figures that you quote will follow the data. Empty a sentence to go back to Totem’s.',
+  },
+  fr: { fr: 'Phrase en français', en: 'Sentence in French' },
+  en: { fr: 'Phrase en anglais', en: 'Sentence in English' },
+  save: { fr: 'Publier la phrase', en: 'Publish the sentence' },
+  publicPage: { fr: 'Page du constat', en: 'The finding’s page' },
+  picture: { fr: 'Télécharger l’image (PNG)', en: 'Download the picture (PNG)' },
+  territory: { fr: 'Voir la page du territoire', en: 'See the territory’s page' },
+  choice: {
+    fr: (sentence: string) => `Constat\u00a0: ${sentence}`,
+    en: (sentence: string) => `Finding: ${sentence}`,
+  },
+  teamOnly: {
+    fr: 'Réservé à l’équipe : sa liste est privée, ou compte un montant qui n’est pas public.',
+    en: 'For the team only: its list is private, or counts an amount that is not public.',
+  },
+  none: { fr: 'Aucun constat pour l’instant', en: 'No findings yet' },
+  noneText: {
+    fr: 'Totem ne propose que ce que les données établissent. Il lui faut plusieurs entreprises, avec leurs mots-clés, leurs effectifs, leurs levées de fonds ou leurs liens.',
+    en: 'Totem proposes only what the data establishes. It needs several companies, with their tags, headcounts, funding or links.',
+  },
+  noList: {
+    fr: 'Pour connaître votre rang et vos spécialités, importez une liste d’entreprises qui couvre toute la France.',
+    en: 'To know your rank and your specialities, import a list of companies that covers the whole of France.',
+  },
+  importList: { fr: 'Importer une liste', en: 'Import a list' },
+  noSpeciality: {
+    fr: 'Aucune spécialité ne ressort de vos listes nationales : aucun secteur n’a ici au moins cinq entreprises et un poids que le hasard n’explique pas. C’est aussi le cas de grandes villes.',
+    en: 'No speciality stands out in your national lists: no sector has at least five companies here and a weight that chance does not explain. Some large cities have none either.',
+  },
+  counts: { fr: 'Voir les nombres d’entreprises', en: 'See the counts of companies' },
+  task: {
+    fr: 'Revoir les constats retirés de la publication',
+    en: 'Review findings withdrawn from publication',
+  },
+} as const;
+
+export const withdrawalWords: Readonly<Record<Withdrawal, Said>> = {
+  unsupported: {
+    fr: 'Les données ne l’établissent plus. Il reviendra de lui-même si elles l’établissent de nouveau.',
+    en: 'The data no longer supports it. It will come back by itself if the data does.',
+  },
+  private: findingWords.teamOnly,
+  changed: {
+    fr: 'Les chiffres ont changé depuis que vous l’avez reformulé. Vérifiez votre phrase, puis publiez-la de nouveau.',
+    en: 'The figures have changed since you reworded it. Check your sentence, then publish it again.',
+  },
+};
+
+export const findingRefusals = {
+  FINDING_GONE: {
+    fr: 'Ce constat ne peut plus être publié : les données ont changé',
+    en: 'This finding can no longer be published: the data has changed',
+  },
+  UNKNOWN_NUMBER: {
+    fr: 'Le constat ne donne pas le nombre {number}. Citez un de ses chiffres, tel qu’il est écrit',
+    en: 'The finding does not give the number {number}. Quote one of its figures, as it is written',
+  },
+  NO_BRACES: { fr: 'Écrivez la phrase sans accolades', en: 'Write the sentence without braces' },
+} as const;
