@@ -27,6 +27,7 @@ import { benchJobMemory } from './job-memory.ts';
 import { benchLedger } from './ledger.ts';
 import { benchLedgerBalances, benchLedgerCrash, benchLedgerHistories } from './ledger-at-length.ts';
 import { benchMailing } from './mailing.ts';
+import { benchManyPosts } from './many-posts.ts';
 import { benchMatching } from './matching.ts';
 import { benchNetwork } from './network.ts';
 import { benchPageViews } from './page-views.ts';
@@ -67,6 +68,7 @@ const benches = {
   dossier: benchDossier,
   photos: benchPhotos,
   site: benchSite,
+  'many-posts': benchManyPosts,
   'contact-sheet': benchContactSheet,
   story: benchStory,
   campaign: benchCampaign,

@@ -70,6 +70,7 @@ CREATE TABLE site.post (
   documents jsonb,
   publish_at timestamptz,
   deleted_at timestamptz,
+  former_slugs text[] NOT NULL DEFAULT '{}'::text[],
   PRIMARY KEY (id),
   FOREIGN KEY (territory_id) REFERENCES people.organisation(id),
   CHECK (kind IN ('news', 'page', 'deleted_page')),
@@ -129,6 +130,7 @@ CREATE TABLE site.post_version (
   CHECK (length(title_en) >= 1 AND length(title_en) <= 200),
   CHECK (length(title_fr) >= 1 AND length(title_fr) <= 200)
 );
+CREATE INDEX post_version_words ON site.post_version USING gin (site.post_words((title_fr || ' ') || title_en, (body_fr || ' ') || COALESCE(NULLIF(body_en, body_fr), ''))) WITH (fastupdate=off);
 CREATE TRIGGER post_version_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON site.post_version FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
 
 CREATE TABLE site.post_withdrawal (
@@ -156,3 +158,24 @@ CREATE TABLE site.settings (
   PRIMARY KEY (single),
   CHECK (single)
 );
+
+CREATE OR REPLACE FUNCTION site.post_words(title text, body text)
+ RETURNS tsvector
+ LANGUAGE sql
+ IMMUTABLE PARALLEL SAFE COST 100000
+AS $function$
+  with words as (
+    select distinct mark, left(word, 40) as word
+    from (select '!', register.plain(title) union all
+        select '', register.plain(title || ' ' || regexp_replace(body, '\(image:[\w-]*\)', '', 'g'))) as texts (mark, plain),
+      lateral (select regexp_split_to_table(plain, '[\x01-\x2f\x3a-\x60\x7b-\xbf\u02bc\u2000-\u2bff]+') union all
+        select regexp_replace(run[1], '\W', '', 'g')
+        from regexp_matches(plain, '\d+(?:[\s.,/-]\d+)+|\m(?:\w\.){2,}\w?\M', 'g') as run) as parts (word)
+    where word <> ''),
+  lexemes as (
+    select start, mark || case start when 1 then '=' else '' end || substr(word, start) as lexeme
+    from words, generate_series(1, greatest(1, length(word) - 3)) as start)
+  select array_to_tsvector(array(select lexeme from (
+    select lexeme, sum(octet_length(lexeme)) over (order by start rows unbounded preceding) as size from lexemes) as sized
+    where size < 900000))
+$function$;

@@ -48,10 +48,11 @@ import type { IdentityProvider } from '#people/oidc/provider.rules.ts';
 import { findViewers } from '#people/public.ts';
 import { teamViews } from '#register/saved-views/list-views.page.ts';
 import type { OnlineRegister } from '#sirene/public.ts';
+import { LinksTo } from '#site/core/links.component.tsx';
 import { createViewCounter, type ViewCounter } from '#site/page-views/counter.rules.ts';
 import { createApi, isApiRequest } from './api/v1/server.ts';
 import { companyGroups } from './company-groups.ts';
-import { createScopeCache, type DispatchParts, dispatch, publicFrame } from './dispatch.ts';
+import { createScopeCache, type DispatchParts, dispatch, publicFrame, refuseInFrame } from './dispatch.ts';
 import { createSiteIdentity } from './navigation.ts';
 import { publicPages } from './public-pages.ts';
 import { publicationsNaming } from './publications.ts';
@@ -423,6 +424,7 @@ export function visitWith(
     labelMention,
     companyGroups,
     comingMissions,
+    LinksTo,
     officeLabelCalls,
     styleHref: parts.assets.styleHref,
     scriptHref: parts.assets.scriptHref,
@@ -444,7 +446,7 @@ async function refuse(
 ): Promise<Response> {
   const lang: Lang = /^\/en(\/|$)/.test(new URL(request.url).pathname) ? 'en' : 'fr';
   const visit = visitWith(parts, nobody, lang, request, {});
-  return refuseVisit({ ...visit, site: await dispatching.frame(visit) }, reason);
+  return refuseInFrame(visit, reason, dispatching);
 }
 
 /** The path that picks the route: a territory's or a council's prefix is left to `dispatch`. */

@@ -40,6 +40,7 @@ import { startShortlist } from '#register/shortlist-links/shortlist.island.ts';
 import { startGrid } from '#register/table/start.island.ts';
 import { startSitePreview } from '#site/core/preview.island.ts';
 import { startPageEditor } from '#site/pages/editor.island.ts';
+import { startScheduleButton } from '#site/posts/schedule.island.ts';
 import { startColourPickers } from '#site/settings/colour.island.ts';
 import { startZoneProposal } from '#site/settings/time-zone.island.ts';
 
@@ -81,6 +82,7 @@ startPasskeys();
 startProgress();
 startQuestionnaires();
 startSavePng();
+startScheduleButton();
 startSearchAsYouType();
 startSearchShortcut();
 startUncoveringFocus();

@@ -15,13 +15,14 @@ import {
 import { eachMandate, type Mandate, type Role, type Viewer } from '#kit/context/viewer.ts';
 import type { Route } from '#kit/http/route.ts';
 import { everybody } from '#kit/http/route-line.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { Stop, type StopReason } from '#kit/http/stop.ts';
 import type { SiteFrame, Visit } from '#kit/http/visit.ts';
 import { withViewer } from '#kit/http/with-mandate.ts';
 import { keepFrame } from '#kit/jobs/progress.ts';
 import { type Log, refuseVisit, runScreen } from '#kit/ui/handle.ts';
 import { withNoIndex } from '#kit/ui/indexing.ts';
 import { findScopeBySlug, mainOrganisation } from '#people/public.ts';
+import { checkLinks } from '#site/core/links.page.ts';
 import { frenchTextsOn, isKeptFromIndex, withinAreas } from '#site/public.ts';
 import { storyFrame } from './example-story/bar.component.tsx';
 import { withOwnSite } from './own-sites.ts';
@@ -73,8 +74,18 @@ async function refuseSwitchedOff(route: Route, visit: Visit, parts: DispatchPart
   const screen = (): never => {
     throw new Stop('NOT_FOUND', areaOffWords);
   };
-  const site = await parts.frame(visit);
-  return runScreen({ ...route, gate: everybody(), screen }, { ...visit, site }, parts.log);
+  const framed = { ...visit, site: await parts.frame(visit) };
+  return checkLinks(framed, await runScreen({ ...route, gate: everybody(), screen }, framed, parts.log));
+}
+
+/** A refusal before any screen runs, in the site's frame. */
+export async function refuseInFrame(
+  visit: Visit,
+  reason: StopReason,
+  parts: DispatchParts,
+): Promise<Response> {
+  const framed = { ...visit, site: await parts.frame(visit) };
+  return checkLinks(framed, refuseVisit(framed, reason));
 }
 
 /** The frame of a public page, for the waiting page that stands in for it. */
@@ -93,8 +104,7 @@ async function tryMandates(route: Route, request: Visit, parts: DispatchParts): 
   // Without a prefix, a public page is the main organisation's, and a tool is that of whoever uses it.
   const fixed =
     kind && (slug !== null || route.gate.kind === 'public') ? await parts.findScope(kind, slug) : null;
-  if (slug !== null && fixed === null)
-    return refuseVisit({ ...request, site: await parts.frame(request) }, 'NOT_FOUND');
+  if (slug !== null && fixed === null) return refuseInFrame(request, 'NOT_FOUND', parts);
   const limited = withWriterLimits(route, request.viewer);
   const person =
     kind && fixed && (kind === 'territory' || slug !== null) ? within(limited, kind, fixed) : limited;
@@ -108,7 +118,8 @@ async function tryMandates(route: Route, request: Visit, parts: DispatchParts): 
     const story = await storyFrame(route, visit);
     const framed = { ...visit, person: request.viewer, site: { ...site, menu, frenchTexts, story } };
     keepFrame(framed);
-    const response = await runScreen(await withOwnSite(route, framed), framed, parts.log);
+    const drawn = await runScreen(await withOwnSite(route, framed), framed, parts.log);
+    const response = await checkLinks(framed, drawn, route);
     const isPage = response.status === 200 && response.headers.get('content-type')?.startsWith('text/html');
     if (!isPage || !(await isKeptFromIndex(route, visit))) return response;
     return new Response(withNoIndex(await response.text()), { headers: response.headers });

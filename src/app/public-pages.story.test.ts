@@ -41,6 +41,7 @@ story(
       '/acteurs/minalogic',
       '/acteurs',
       '/actualites',
+      '/actualites/le-totem-ouvre',
       '/chiffres',
       '/conseil/deliberations',
     ])

@@ -107,6 +107,11 @@ onPeople(
     ]);
     assert.deepEqual(await told(world, team, `${lisbon}/retrait`, w.leave, { actor: slug }), [buyer, zoe]);
     (await visitor.get(await mailedLink(world, { to: buyer }))).shows(showWords.notInDelegation);
+    const absent = filled(showWords.absent, missionPlan.nameFr, ['Brassik']);
+    (await visitor.get(printed)).shows(absent).lacks(requestWords.meeting);
+    const other = await addCompany(world, team, 'Libra', 'lou@libra.invalid');
+    await told(world, team, `${lisbon}/ajout`, w.join, { actor: 'Libra' });
+    (await visitor.get(`${printed}&company=${other}`)).shows(absent, requestWords.meeting, 'Libra');
   },
 );
 

@@ -342,6 +342,7 @@ export { hasMatch } from './search-index/marks.rules.ts';
 export { createSearchIndex, type SearchIndex } from './search-index/search-index.rules.ts';
 export { publicTags } from './search-index/tags.queries.ts';
 export { rootOf } from './search-index/word-forms.rules.ts';
+export { type SoughtTerm, soughtTerms } from './search-index/wordings.rules.ts';
 export { abroadRefusals, abroadWords, readTerritoryAbroad } from './settings/abroad.rules.ts';
 export { namedCompanies } from './shortlist-links/companies.queries.ts';
 export { readShortlist } from './shortlist-links/queries.ts';

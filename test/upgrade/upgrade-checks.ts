@@ -59,6 +59,7 @@ const checks: Readonly<Record<string, (upgrade: Upgrade) => Promise<void>>> = {
   'awards keep their figures, and an accepted report’s costs are what it claimed': assertAwardFigures,
   'every uploaded file is found by its hash, byte for byte': assertFiles,
   'pages, exports and downloads give what they gave': assertAnswers,
+  'the search finds each public post by its title': assertPostsFound,
 };
 
 /** Declares the tests of one fixture. They run in order, on one data folder. */
@@ -102,6 +103,17 @@ async function assertFiles({ snapshot, world: { parts } }: Upgrade): Promise<voi
   for (const [path, content] of Object.entries(snapshot.files)) {
     const bytes = await new Response(await parts.files.get(basename(path))).arrayBuffer();
     assert.equal(Buffer.from(bytes).toString('base64'), content, path);
+  }
+}
+
+async function assertPostsFound({ world }: Upgrade): Promise<void> {
+  const visitor = world.visitor();
+  const posts = (await visitor.get('/actualites')).root.querySelectorAll('main h2 a[href*="/actualites/"]');
+  assert.ok(posts.length > 0);
+  for (const post of posts) {
+    const query = new URLSearchParams({ q: post.text.slice(0, 100), type: 'actualites' });
+    const found = await visitor.get(`/recherche?${query}`);
+    assert.ok(found.root.querySelector(`main a[href="${post.getAttribute('href')}"]`), post.text);
   }
 }
 

@@ -10,6 +10,7 @@ import { Fact } from '#kit/ui/fact.tsx';
 import { JsonLd } from '#kit/ui/json-ld.tsx';
 import type { NoticeProps } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { typedHref } from '#kit/ui/rich-text/typed-href.ts';
 import { isTeam } from '../core/access.page.ts';
 import { eventDetails, eventFields } from '../core/fields.rules.ts';
 import { eventWords } from '../core/messages.ts';
@@ -149,7 +150,12 @@ async function eventPage(visit: Visit, thing: Registering): Promise<Response> {
         {(event.picture || event.description) && (
           <div class="stack event-text">
             <EventPicture visit={visit} event={event} />
-            <div class="prose" dangerouslySetInnerHTML={{ __html: markdownHtml(event.description) }} />
+            <div
+              class="prose"
+              dangerouslySetInnerHTML={{
+                __html: markdownHtml(event.description, { href: (to) => typedHref(visit, to) }),
+              }}
+            />
           </div>
         )}
         {(event.takesRegistrations || own) && <RegistrationPanel visit={visit} thing={thing} />}

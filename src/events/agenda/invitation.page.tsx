@@ -13,6 +13,7 @@ import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { NoticeProps } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { typedHref } from '#kit/ui/rich-text/typed-href.ts';
 import { contactRetentionYears } from '#people/public.ts';
 import { newsBox } from '#register/parts.tsx';
 import { findEvent } from '../core/queries.ts';
@@ -123,7 +124,12 @@ function invitationPage(visit: Visit, thing: Invited): Response {
         <div class="stack">
           <EventPicture visit={visit} event={event} />
           <EventFacts visit={visit} event={event} showsLink={needsNoSeat(event)} />
-          <div class="prose" dangerouslySetInnerHTML={{ __html: markdownHtml(event.description) }} />
+          <div
+            class="prose"
+            dangerouslySetInnerHTML={{
+              __html: markdownHtml(event.description, { href: (to) => typedHref(visit, to) }),
+            }}
+          />
         </div>
         {event.takesRegistrations && !hasRegistered(invitee) && <Registration visit={visit} thing={thing} />}
         {event.takesRegistrations && hasRegistered(invitee) && (

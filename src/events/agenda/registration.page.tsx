@@ -10,6 +10,7 @@ import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { typedHref } from '#kit/ui/rich-text/typed-href.ts';
 import { Ticket } from '../attendance/ticket.component.tsx';
 import { eventWords } from '../core/messages.ts';
 import { findEvent } from '../core/queries.ts';
@@ -111,7 +112,12 @@ function registrationPage(visit: Visit, thing: Correcting): Response {
           hasWithdrawn={!isActive(row)}
           calendarPath={`${visit.path}/evenement.ics`}
         />
-        <div class="prose" dangerouslySetInnerHTML={{ __html: markdownHtml(event.description) }} />
+        <div
+          class="prose"
+          dangerouslySetInnerHTML={{
+            __html: markdownHtml(event.description, { href: (to) => typedHref(visit, to) }),
+          }}
+        />
         <p>
           <a href={visit.href(`${publicEventPath(event)}${isActive(row) ? '?inscrit=1' : ''}`)}>
             {w.eventPage}

@@ -193,7 +193,10 @@ export function stepForm(step: Step): ActScreens {
         kicker: event.title,
         title: w.steps[step],
         lead: isSilent(visit, event) ? undefined : w.leads[step],
-        before: isSilent(visit, event) && MissingMail({ visit }),
+        before:
+          step === 'delete'
+            ? visit.site.LinksTo?.({ visit, ids: [event.id] })
+            : isSilent(visit, event) && MissingMail({ visit }),
         crumbs: [{ path: registrationsPath(event), label: event.title }],
         values: { tellGuests: true },
         closed: mayTake(step, event) ? null : editRefusals.STATE_CHANGED[lang],

@@ -80,7 +80,21 @@ export interface LargePageKind {
   /** These two cover the whole instance. */
   count(ctx: Ctx): Promise<number>;
   range(ctx: Ctx, offset: number, limit: number): Promise<readonly PageAddress[]>;
+  /** The `lastmod` of the pages that list them, in the whole instance. */
+  changes?(ctx: Ctx): Promise<readonly PageAddress[]>;
   find(ctx: Ctx, path: string): Promise<Entry | undefined>;
+  /** With `search`, it alone gives the results of this kind. */
+  readonly foundAs?: ResultKind;
+  search?(reader: SearchReader, asked: PageSearch): Promise<{ total: number; entries: Entry[] }>;
+}
+
+export interface PageSearch {
+  /** Empty for every record, the latest first. */
+  readonly query: string;
+  /** Asks for those that hold only some of the words. */
+  readonly isPartial?: boolean;
+  readonly offset: number;
+  readonly limit: number;
 }
 
 /** A page without a parameter that is not in the site's menu. */

@@ -63,8 +63,8 @@ export function inlineTokens(text: string): MarkdownToken[] {
   return parser.parseInline(text, {});
 }
 
-export function inlineHtml(text: string): string {
-  return parser.renderInline(text, {});
+export function inlineHtml(text: string, href?: MarkdownOptions['href']): string {
+  return htmlOf(inlineTokens(text), href);
 }
 
 /** The tag of the highest heading, such as `h2`. */
@@ -86,6 +86,10 @@ export function markdownHtml(text: string, options: MarkdownOptions = {}): strin
   const { topHeading = 2, href, highest = highestHeading(tokens) } = options;
   const headings = tokens.filter(({ type }) => type.startsWith('heading_'));
   for (const heading of headings) heading.tag = `h${topHeading + Number(heading.tag !== highest)}`;
+  return htmlOf(tokens, href);
+}
+
+function htmlOf(tokens: MarkdownToken[], href: MarkdownOptions['href']): string {
   for (const link of tokens.flatMap(({ children }) => children ?? []))
     if (href && link.type === 'link_open') link.attrSet('href', href(String(link.attrGet('href'))));
   return parser.renderer.render(tokens, parser.options, {});

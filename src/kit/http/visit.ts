@@ -196,6 +196,8 @@ export interface SiteFrame {
   ) => Promise<{ readonly id: string; readonly views: readonly ListView[] } | null>;
   readonly companyGroups?: (ctx: Ctx) => Promise<CompanyGroups>;
   readonly comingMissions?: (visit: Visit) => Promise<readonly AgendaEntry[]>;
+  /** Names what links to these pages, posts or events. */
+  readonly LinksTo?: (props: { visit: Visit; ids: readonly string[] }) => VNode;
   readonly network?: NetworkReads;
   readonly styleHref: string;
   readonly scriptHref: string;

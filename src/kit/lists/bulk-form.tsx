@@ -36,12 +36,15 @@ interface Bulk<Row> {
   versionOf?(row: Row): string;
   /** Whom the action mails, for these rows. */
   mails?(rows: readonly Row[]): Mailed | Promise<Mailed>;
+  /** What else to know about these rows, shown after their names. */
+  about?(rows: readonly Row[]): VNode | false;
   readonly page: Omit<ActPage, 'crumbs' | 'closed' | 'hidden' | 'before'>;
   /** An action built on `runForEach`. */
   act(visit: Visit, rows: readonly Row[], sent: Sent): BulkResult<Row>;
 }
 
-interface FieldBulk<Row, Values> extends Pick<Bulk<Row>, 'list' | 'applies' | 'versionOf' | 'mails'> {
+interface FieldBulk<Row, Values>
+  extends Pick<Bulk<Row>, 'list' | 'applies' | 'versionOf' | 'mails' | 'about'> {
   /** Read once for all the rows. */
   readonly fields: FormField<Values>;
   readonly page: WithValues<Bulk<Row>['page'], Values>;
@@ -134,7 +137,7 @@ export function bulkForm<Row>({ load, refusals, faultFields }: Options<Bulk<Row>
         filters: queryParameters(readQuery(list, visit.url.searchParams, visit.lang)),
       };
     },
-    page: ({ lang }, { bulk: { list, page, mails }, rows, leftOut, seen, query, filters }) => {
+    page: ({ lang }, { bulk: { list, page, mails, about }, rows, leftOut, seen, query, filters }) => {
       const w = inLang(listWords, lang);
       const nothing = leftOut.length === 0 ? w.noneSelected : w.noneApplies;
       return {
@@ -150,6 +153,7 @@ export function bulkForm<Row>({ load, refusals, faultFields }: Options<Bulk<Row>
             ) : (
               <p>{w.named(list.count(rows.length), rows.map(list.name))}</p>
             )}
+            {about?.(rows)}
             {leftOut.length > namesShown ? (
               <FoldedNames summary={`${w.leftOut} (${leftOut.length})`} names={leftOut.map(list.name)} />
             ) : (

@@ -181,6 +181,12 @@ export const showWords = {
     fr: (show: string) => `La mission « ${show} » est terminée.`,
     en: (show: string) => `The mission “${show}” is over.`,
   },
+  absent: {
+    fr: (show: string, names: readonly string[]) =>
+      `${names.join(', ')} ne ${names.length > 1 ? 'participeront' : 'participera'} pas à la mission « ${show} ».`,
+    en: (show: string, names: readonly string[]) =>
+      `${names.join(', ')} will not be on the mission “${show}”.`,
+  },
   stand: { fr: (stand: string) => `Stand ${stand}`, en: (stand: string) => `Stand ${stand}` },
   notInDelegation: {
     fr: 'Cette organisation ne figure pas dans la délégation.',

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Said } from '#kit/base/i18n.ts';
 import type { TradeShow } from '#kit/context/trade-show.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -47,6 +47,8 @@ interface Named {
   readonly mission: MissionChoice | undefined;
   /** The mission that the link names, if it was cancelled. */
   readonly cancelled?: TradeShow;
+  /** The companies that the link names, and that are not in the delegation of its coming show. */
+  readonly absent?: { readonly show: Said; readonly companies: readonly NamedCompany[] };
 }
 
 /** A booklet may still name a mission that was merged into another. */
@@ -68,12 +70,24 @@ async function load(visit: Visit, findMissions: FindMissions): Promise<Named> {
   const posted = (await postedForm(visit))?.all('company') ?? [];
   const slugs = [...new Set([...visit.url.searchParams.getAll('company'), ...posted])].slice(0, slugsMax);
   const named = await namedCompanies({ db: visit.ctx.db, territory: found(visit.ctx.territory) }, slugs);
-  return {
+  return withoutAbsent(visit, {
     ...(await askedMission(visit, findMissions)),
     offered: named.filter((one) => one.obstacle === null),
     unavailable: named.filter((one) => one.obstacle !== null),
     unknownCount: slugs.length - named.flatMap((one) => one.asked).length,
-  };
+  });
+}
+
+/** A printed link outlives a change of the delegation. If nobody is left to meet, the form asks for an ordinary introduction. */
+async function withoutAbsent(visit: Visit, named: Named): Promise<Named> {
+  const asked = { mission: visit.url.searchParams.get('mission') || null };
+  const show = (await readShows(visit.ctx, [asked]))(asked);
+  if (!show || show.isCancelled || isOver(visit, show)) return named;
+  const companies = named.offered.filter(({ slug }) => !show.stands.has(slug));
+  if (companies.length === 0) return named;
+  const absent = { show: show.name, companies };
+  const going = named.offered.filter((one) => !companies.includes(one));
+  return going.length > 0 ? { ...named, absent, offered: going } : { ...named, absent, mission: undefined };
 }
 
 /** In the Americas, a show's last afternoon is already the next day here. */
@@ -81,8 +95,13 @@ function isOver({ ctx }: Pick<Visit, 'ctx'>, { endsOn }: MissionChoice): boolean
   return addDays(endsOn, 1) < civilDay(ctx.now());
 }
 
-function ShowNotice({ visit, named: { mission, cancelled } }: { visit: Visit; named: Named }): VNode | null {
+function ShowNotice({ visit, named }: { visit: Visit; named: Named }): VNode | null {
   const { lang } = visit;
+  const { mission, cancelled, absent } = named;
+  if (absent) {
+    const names = absent.companies.map((one) => one.name);
+    return <Notice kind="warning" text={showWords.absent[lang](absent.show[lang], names)} />;
+  }
   if (cancelled) return <Notice kind="warning" text={showWords.cancelled[lang](cancelled.name[lang])} />;
   if (!mission || !isOver(visit, mission)) return null;
   return <Notice kind="info" text={showWords.ended[lang](mission.name[lang])} />;

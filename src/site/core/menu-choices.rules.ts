@@ -1,5 +1,5 @@
 // The menu and the footer as the team arranged them.
-import type { Said } from '#kit/base/i18n.ts';
+import type { Said, WrittenText } from '#kit/base/i18n.ts';
 import { isWebAddress } from '#kit/formats/markdown.ts';
 import type { MenuEntry } from './menu.rules.ts';
 
@@ -9,7 +9,8 @@ export type MenuName = 'header' | 'footer';
 export interface MenuChoice {
   /** A section's path, or the id of a page or of a link. */
   readonly key: string;
-  readonly label?: Said | undefined;
+  /** For a section or a page, a blank language keeps its own name. */
+  readonly label?: WrittenText | undefined;
   readonly isShown?: boolean | undefined;
   /** Makes it a link that the team added. */
   readonly address?: string | undefined;
@@ -34,6 +35,17 @@ export type MenuChange =
 
 export const addedLinksMax = 20;
 
+/** What the team typed in each language. */
+export function typedLabel(label: WrittenText | undefined): Said {
+  return { fr: label?.lang === 'en' ? '' : (label?.fr ?? ''), en: label?.en ?? '' };
+}
+
+/** A name that has no translation follows the French one. */
+export function renamed(own: Said, label: WrittenText | undefined): Said {
+  const { fr, en } = typedLabel(label);
+  return { fr: fr || own.fr, en: en || (own.en === own.fr && fr) || own.en };
+}
+
 /** The entries in the team's order. One that the team has not placed follows the entry that precedes it by default. */
 export function arranged(
   offered: readonly OfferedEntry[],
@@ -48,7 +60,12 @@ export function arranged(
     if (!entry) return [];
     const chosen = isShown ? 'shown' : 'hidden';
     return [
-      { ...entry, choice, label: label ?? entry.label, state: isShown === undefined ? entry.state : chosen },
+      {
+        ...entry,
+        choice,
+        label: address ? entry.label : renamed(entry.label, label),
+        state: isShown === undefined ? entry.state : chosen,
+      },
     ];
   });
   const placeOf = (key: string | undefined): number => entries.findIndex((one) => one.key === key);

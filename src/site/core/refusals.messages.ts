@@ -33,6 +33,14 @@ export const siteRefusals = {
     en: 'Somebody changed this in the meantime. What you typed is below: save again to replace their version.',
   },
   SOURCE_INCOMPLETE: { fr: 'Donnez un titre à cette source.', en: 'Give this source a title.' },
+  POST_ADDRESS_TAKEN: {
+    fr: 'Cette adresse mène déjà ailleurs sur le site. Saisissez-en une autre.',
+    en: 'This address already leads elsewhere on the site. Enter a different one.',
+  },
+  ADDRESS_INVALID: {
+    fr: 'Saisissez une adresse avec des lettres ou des chiffres, par exemple notre-equipe.',
+    en: 'Enter an address with letters or digits, for example our-team.',
+  },
   SLUG_TAKEN: {
     fr: 'Une actualité porte déjà ce titre. Choisissez-en un autre.',
     en: 'A post already has this title. Choose a different one.',

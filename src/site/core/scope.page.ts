@@ -26,3 +26,9 @@ export async function canEdit({ ctx, viewer }: Visit, verb: SiteVerb): Promise<b
   const state = await siteState(ctx);
   return eachMandate(viewer).some((one) => mayEditSite(one, verb, state, ctx.territory));
 }
+
+/** From an earlier address. Browsers must ask again, since the page or the post may take it back. */
+export function movedTo(visit: Visit, path: string): Response {
+  const headers = { location: visit.href(path) + visit.url.search, 'cache-control': 'no-cache' };
+  return new Response(null, { status: 301, headers });
+}

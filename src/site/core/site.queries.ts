@@ -28,7 +28,7 @@ import {
   proofPages,
   sectionsOf,
 } from './menu.rules.ts';
-import { arranged, type MenuName, type OfferedEntry, shownEntries } from './menu-choices.rules.ts';
+import { arranged, type MenuName, type OfferedEntry, renamed, shownEntries } from './menu-choices.rules.ts';
 import { paletteOf } from './palette.rules.ts';
 import { type Activity, areasOffOf, type SiteSettings, settingsTopic } from './settings.rules.ts';
 import { loadTimeZone, storedSettings } from './stored-settings.queries.ts';
@@ -240,10 +240,13 @@ export function siteSections(
 export async function filledSections({ ctx, site }: Visit): Promise<MenuEntry[]> {
   const state = await siteState(ctx);
   const { header = [], footer = [] } = identityOf(state, ctx.territory).menus ?? {};
-  const renamed = [...header, ...footer].filter((one) => one.label);
+  const choices = [...header, ...footer].filter((one) => one.label);
   return siteSections(state, ctx.territory)
     .filter(({ path }) => !site.emptyPaths?.includes(path))
-    .map((one) => ({ ...one, label: renamed.find(({ key }) => key === one.path)?.label ?? one.label }));
+    .map((one) => ({
+      ...one,
+      label: renamed(one.label, choices.find(({ key }) => key === one.path)?.label),
+    }));
 }
 
 /** All that a site's menu or footer can hold, as it stands until the team chooses. */

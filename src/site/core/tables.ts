@@ -1,6 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { Area } from '#kit/context/areas.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
+import type { Defaulted } from '#kit/db/defaulted.ts';
 import type { Jsonb } from '#kit/db/parameters.ts';
 import type { Syntax } from '#kit/formats/rich-text.ts';
 import type { Identity } from './identity.rules.ts';
@@ -49,6 +50,7 @@ export type SiteTables = {
     territory_id: string | null;
     id: string;
     slug: string;
+    former_slugs: Defaulted<string[]>;
     happened_on: PartialDate | null;
     published_at: Date;
     author_id: string | null;

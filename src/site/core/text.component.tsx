@@ -3,6 +3,7 @@ import type { Lang, Said, WrittenText } from '#kit/base/i18n.ts';
 import { isOffered } from '#kit/context/areas.ts';
 import { isLinkAddress, markdownHtml } from '#kit/formats/markdown.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { typedHref } from '#kit/ui/rich-text/typed-href.ts';
 import { languageOf } from '#register/public.ts';
 
 /** Marks a text that is shown on a page of the other language, for screen readers. */
@@ -12,10 +13,7 @@ export function langOf(said: WrittenText | undefined, { lang }: Visit): Lang | u
   return written === lang ? undefined : written;
 }
 
-/** A typed address; one of this site follows the reader's language. */
-export function hrefOf(visit: Visit, address: string): string {
-  return address.startsWith('/') ? visit.href(address.replace(/^\/en(\/(?![/\\])|$)/, '/')) : address;
-}
+export const hrefOf: typeof typedHref = typedHref;
 
 /** A link, or only its text when there is no address. */
 export function TextLink({

@@ -10,7 +10,7 @@ import type { Live } from '#kit/live/live.ts';
 import { namedSubjects } from '#label/public.ts';
 import { hasListed } from '#register/public.ts';
 import { type SiteState, siteSections, territoryRead } from '../core/site.queries.ts';
-import { listPosts } from '../posts/queries.ts';
+import { countPosts } from '../posts/queries.ts';
 
 type Count = (ctx: Ctx) => Promise<number>;
 
@@ -21,14 +21,17 @@ function keptCount(subjects: readonly string[], load: Count): Count {
   return cached({ ...bySite, dependsOn: [...subjects, 'people/organisation'], load });
 }
 
+/** These modules add or withdraw figures and sources under their own subjects. */
+const figureWriters = ['evidence', 'label', 'champions', 'funding', 'register/exposure'];
+
 const counts: Readonly<Record<string, Count>> = {
   '/champions': keptCount(['champions/cohort'], async (ctx) => (await listCohorts(ctx)).length),
   '/acteurs': cached({ ...bySite, load: async (ctx: Ctx) => Number(await hasListed(ctx)) }),
   '/candidatures': keptCount(['label'], async (ctx) => (await namedSubjects(ctx)).size),
   '/financements': keptCount(['funding'], async (ctx) => (await readEnvelopes(ctx)).length),
-  '/chiffres': keptCount(['evidence'], async (ctx) => (await allFigures(ctx)).length),
-  '/sources': keptCount(['evidence', 'label'], async (ctx) => (await listSourceUses(ctx)).length),
-  '/actualites': keptCount(['site'], async (ctx) => (await listPosts(ctx, { limit: 1 })).length),
+  '/chiffres': keptCount(figureWriters, async (ctx) => (await allFigures(ctx)).length),
+  '/sources': keptCount(figureWriters, async (ctx) => (await listSourceUses(ctx)).length),
+  '/actualites': keptCount(['site'], countPosts),
 };
 
 /** By territory. */

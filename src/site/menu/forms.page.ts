@@ -1,3 +1,4 @@
+import type { Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
@@ -5,7 +6,7 @@ import type { FormField } from '#kit/fields/form-field.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { requireEditor } from '../core/editor.actions.ts';
-import { plainSaid, withScheme } from '../core/fields.component.ts';
+import { plainSaid, plainText, withScheme } from '../core/fields.component.ts';
 import { menuPaths } from '../core/menu.rules.ts';
 import {
   type ArrangedEntry,
@@ -13,6 +14,7 @@ import {
   type MenuChoice,
   type MenuName,
   readMenuAddress,
+  typedLabel,
 } from '../core/menu-choices.rules.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
 import { identityOf, offeredEntries, siteState } from '../core/site.queries.ts';
@@ -50,6 +52,13 @@ const addressField: FormField<string> = ask
   .text(w.address, { hint: w.addressHint, max: 1000, autocomplete: 'off' })
   .parse((text) => readMenuAddress(text) ?? readMenuAddress(withScheme(text)), 'MENU_ADDRESS', String);
 
+const nameFields: FormField<Said | undefined> = ask
+  .group({
+    fr: plainText(w.labelFr, { max: labelMax, hint: w.labelHint }).named('labelFr').or(''),
+    en: plainText(w.labelEn, { max: labelMax, hint: w.labelHint }).named('labelEn').or(''),
+  })
+  .map<Said | undefined>((label) => (label.fr || label.en ? label : undefined), typedLabel);
+
 const moves = ['up', 'down', 'show', 'hide', 'remove'] as const;
 
 /** The buttons of an entry. The page gives those that apply. */
@@ -76,7 +85,7 @@ export const editForm: DeclaredForm<EditedMenu> = fieldForm({
     ask.group<Pick<MenuChoice, 'label' | 'address'>>(
       choice.address
         ? { label: plainSaid(w.label, { max: labelMax }), address: addressField }
-        : { label: plainSaid(w.label, { max: labelMax, hint: w.labelHint }).or(undefined) },
+        : { label: nameFields },
     ),
   form: ({ lang }, { menu, choice }) => ({
     path: menuPaths[menu],

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { frameWords } from '#kit/http/messages.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
+import { criteriaFields, publishCohort, writeRules } from '../../../test/harness/champions-steps.ts';
+import { importFacts } from '../../../test/harness/fact-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { leadOfNewTerritory } from '../../../test/harness/site-steps.ts';
 import { lastEntry } from '../../../test/harness/stored.ts';
@@ -50,6 +52,32 @@ onPeople('the team orders, renames, hides and adds the entries of both menus', a
     });
   }
   assert.ok(linksIn(await visitor.get('/'), '.site-footer').includes('/mentions-legales'));
+});
+
+onPeople('an entry that is renamed in one language keeps its name in the other', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const names = async () => [
+    (await world.visitor().get('/')).root.querySelector('.site-nav [href="/territoire"]').text,
+    (await world.visitor().get('/en')).root.querySelector('.site-nav [href="/en/territoire"]').text,
+  ];
+  const [fr, en] = await names();
+  const rename = (labelFr, labelEn) =>
+    lead.post(menuPaths.header, { act: 'edit', entry: '/territoire', labelFr, labelEn });
+  await rename('', 'Our place');
+  assert.deepEqual(await names(), [fr, 'Our place']);
+  await rename('Chez nous', '');
+  assert.deepEqual(await names(), ['Chez nous', en]);
+});
+
+onPeople('the figures enter the menu as soon as champions are published', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const isListed = async () => linksIn(await world.visitor().get('/'), 'nav').includes('/chiffres');
+  await saveForm(lead, '/acteurs/nouveau', { name: 'Thau Aqua', kind: 'startup' });
+  await importFacts(lead, 'Nom;CA 2025\nThau Aqua;10 M€\n');
+  const rules = await writeRules(lead, 'Première', criteriaFields('turnover >= 5 M€'));
+  assert.equal(await isListed(), false);
+  await publishCohort(lead, rules);
+  assert.equal(await isListed(), true);
 });
 
 onPeople('an empty page answers, and enters the menus with its first content', async (world) => {

@@ -21,6 +21,8 @@ export const menuWords = {
   hide: { fr: 'Masquer', en: 'Hide' },
   remove: { fr: 'Supprimer le lien', en: 'Delete the link' },
   label: { fr: 'Libellé', en: 'Label' },
+  labelFr: { fr: 'Libellé en français', en: 'Label in French' },
+  labelEn: { fr: 'Libellé en anglais', en: 'Label in English' },
   labelHint: {
     fr: 'Laissez vide pour garder le nom d’origine.',
     en: 'Leave blank to keep the original name.',

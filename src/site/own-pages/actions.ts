@@ -8,6 +8,7 @@ import type { Tx } from '#kit/db/database.ts';
 import type { Fault } from '#kit/http/form.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
+import { addressFrom, freeAddress, isMadeOf } from '../core/address.rules.ts';
 import { requireEditor } from '../core/editor.actions.ts';
 import type { Placement } from '../core/menu.rules.ts';
 import { sitePermissions } from '../core/permissions.ts';
@@ -115,6 +116,35 @@ export async function placePage(
   });
 }
 
+/**
+ * The address of a page that was never published follows its title, unless somebody chose it. `before` is the title that
+ * this one replaces. The post keeps its first title until the page is published.
+ */
+export async function followPageTitle(
+  tx: Tx,
+  ofSite: RawBuilder<boolean>,
+  { id, slug, title: first }: Post,
+  { before, title }: { readonly before: string; readonly title: string },
+): Promise<void> {
+  const words = addressFrom(title);
+  if (words === '' || isMadeOf(slug, words)) return;
+  if (!isMadeOf(slug, addressFrom(before))) {
+    const placed = sql`select from journal.entry where subject = ${`site/post/${id}`} and event = 'own_page.corrected'`;
+    if (!isMadeOf(slug, addressFrom(first.fr)) || (await placed.execute(tx)).rows.length > 0) return;
+  }
+  const address = await freeAddress(words, async (one) =>
+    (await holdersOf(tx, ofSite, one)).some((held) => held !== id),
+  );
+  await sql`update site.post set address = ${address} where id = ${id} and kind = 'page'`.execute(tx);
+  await addAddress(tx, ofSite, id, address);
+}
+
+async function holdersOf(tx: Tx, ofSite: RawBuilder<boolean>, address: string): Promise<string[]> {
+  const { rows } = await sql<{ id: string }>`
+    select post_id as id from site.page_address where address = ${address} and ${ofSite}`.execute(tx);
+  return rows.map(({ id }) => id);
+}
+
 /** What the menus' editor showed or hid would otherwise outrank the page's new placement. Its name and its rank stay. */
 async function forgetShownChoice(tx: Tx, ofSite: RawBuilder<boolean>, id: string): Promise<void> {
   for (const menu of ['header', 'footer'])
@@ -128,11 +158,14 @@ async function forgetShownChoice(tx: Tx, ofSite: RawBuilder<boolean>, id: string
 
 /** The constraint holds within one owner. The site at `/` also has the instance's pages, which the look-up covers. */
 async function addAddress(tx: Tx, ofSite: RawBuilder<boolean>, id: string, address: string): Outcome {
-  const { rows } = await sql<{ id: string }>`
-    select post_id as id from site.page_address where address = ${address} and ${ofSite}`.execute(tx);
-  if (rows.length > 0) return rows.some((row) => row.id === id) ? ok(null) : refuse(addressTaken);
+  // A draft's earlier address was never public, so another page may take it.
+  await sql`delete from site.page_address as held where address = ${address} and ${ofSite}
+    and post_id in (select post_id from site.post_draft)
+    and address <> (select address from site.post where id = held.post_id)`.execute(tx);
+  const holders = await holdersOf(tx, ofSite, address);
+  if (holders.length > 0) return holders.includes(id) ? ok(null) : refuse(addressTaken);
   await sql`insert into site.page_address (post_id, address, territory_id)
-    select id, address, territory_id from site.post where id = ${id}`.execute(tx);
+    select id, address, territory_id from site.post where id = ${id} and kind = 'page'`.execute(tx);
   return ok(null);
 }
 

@@ -9,6 +9,7 @@ import { byField } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { requireEditor } from '../core/editor.actions.ts';
+import { LinksTo } from '../core/links.component.tsx';
 import type { Placement } from '../core/menu.rules.ts';
 import { placeOf } from '../core/page.rules.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
@@ -36,16 +37,18 @@ async function loadOwnPage(visit: Visit): Promise<Post> {
 
 /** What the forms about one page share. They lead back to it. */
 function formFrame(
-  { lang }: Visit,
+  visit: Visit,
   act: PageForm,
   page: Post,
-): Pick<ActPage, 'kicker' | 'crumbs' | 'hidden'> {
+): Pick<ActPage, 'kicker' | 'crumbs' | 'hidden' | 'before'> {
+  const { lang } = visit;
   const list = { path: pageListPath, label: ownPageWords.title[lang] };
   const label = page.title[lang];
   return {
     kicker: label,
     crumbs: [list, { path: placeOf({ name: 'added', post: page }).editor, label }],
     hidden: { act, id: page.id },
+    before: <LinksTo visit={visit} ids={[page.id]} />,
   };
 }
 

@@ -1,6 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { Placement } from '../core/menu.rules.ts';
 import { documentsMax } from '../core/page.rules.ts';
+import { siteRefusals } from '../core/refusals.messages.ts';
 
 export const ownPageWords = {
   title: { fr: 'Pages', en: 'Pages' },
@@ -11,8 +12,8 @@ export const ownPageWords = {
   },
   address: { fr: 'Adresse de la page', en: 'Page address' },
   addressHint: {
-    fr: 'Ce qui suit /pages/ dans le lien, par exemple notre-equipe. Laissez vide pour reprendre le titre. Si vous la changez après la publication, l’ancien lien mène toujours à la page.',
-    en: 'What follows /pages/ in the link, for example our-team. Leave blank to use the title. If you change it after publishing, the old link still leads to the page.',
+    fr: 'Ce qui suit /pages/ dans le lien, par exemple notre-equipe. Laissez vide pour qu’elle suive le titre jusqu’à la publication. Si vous la changez après la publication, l’ancien lien mène toujours à la page.',
+    en: 'What follows /pages/ in the link, for example our-team. Leave blank for it to follow the title until the page is published. If you change it after publishing, the old link still leads to the page.',
   },
   placement: { fr: 'Lien sur le site', en: 'Link on the site' },
   chooseAddress: { fr: 'Choisir l’adresse', en: 'Choose the address' },
@@ -40,10 +41,7 @@ export const pageStateNames = {
 } as const;
 
 export const ownPageRefusals = {
-  ADDRESS_INVALID: {
-    fr: 'Saisissez une adresse avec des lettres ou des chiffres, par exemple notre-equipe.',
-    en: 'Enter an address with letters or digits, for example our-team.',
-  },
+  ADDRESS_INVALID: siteRefusals.ADDRESS_INVALID,
   ADDRESS_TAKEN: {
     fr: 'Cette adresse mène déjà à une autre page du site, qui l’utilise ou l’a utilisée. Saisissez-en une autre.',
     en: 'This address already leads to another page of the site, which uses it or used to. Enter a different one.',

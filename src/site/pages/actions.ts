@@ -21,7 +21,9 @@ import {
 } from '../core/page.rules.ts';
 import { pageVerbs, sitePermissions } from '../core/permissions.ts';
 import { settingsTopic } from '../core/settings.rules.ts';
+import { ownedBySite } from '../core/site.queries.ts';
 import type { SiteTables } from '../core/tables.ts';
+import { followPageTitle } from '../own-pages/actions.ts';
 import { liftWithdrawal, storeVersion } from '../posts/actions.ts';
 import type { Post } from '../posts/queries.ts';
 import { partsOf, publishedPost } from './added.rules.ts';
@@ -29,6 +31,8 @@ import type { Page } from './queries.ts';
 import { nameOfFile } from './uploads.rules.ts';
 
 interface SavedPage extends Pick<Page, 'name' | 'post' | 'number'> {
+  /** What it held before. */
+  readonly content?: PageContent;
   readonly draft?: boolean | undefined;
   /** Also makes an added page public. */
   readonly reveals?: boolean;
@@ -46,6 +50,7 @@ export async function savePage(
   const [at, number, owner] = [ctx.now(), page.number + 1, ctx.territory?.id ?? null];
   const { draft = false, post, reveals } = page;
   const { key, path } = placeOf(page);
+  const ofSite = await ownedBySite(ctx);
   const saved = {
     event: draft ? 'page.drafted' : 'page.saved',
     subject: `site/page/${owner ?? 'instance'}`,
@@ -59,6 +64,10 @@ export async function savePage(
     once,
     events: post && !draft ? () => [saved, { ...ofPost, subject: `site/post/${post.id}` }] : saved,
     work: async (tx) => {
+      if (post?.draft) {
+        const titleIn = (one: PageContent | undefined): string => (one?.heading.title ?? post.title).fr;
+        await followPageTitle(tx, ofSite, post, { before: titleIn(page.content), title: titleIn(content) });
+      }
       const stored = post && !draft ? { ...content, post: await updatePost(tx, post, content, at) } : content;
       if (post && reveals) await liftWithdrawal(tx, post, at);
       await tx

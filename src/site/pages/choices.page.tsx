@@ -7,13 +7,13 @@ import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
+import { addressFrom } from '../core/address.rules.ts';
 import { requireEditor } from '../core/editor.actions.ts';
 import { editorWords, kindGroupNames, sectionNames } from '../core/editor.messages.ts';
 import { plainSaid } from '../core/fields.component.ts';
 import { placeOf, type SectionKind, sectionAreas } from '../core/page.rules.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
 import { createPage, placePage } from '../own-pages/actions.ts';
-import { addressFrom } from '../own-pages/address.rules.ts';
 import { addressField, invalidAddress, placementField } from '../own-pages/forms.page.tsx';
 import { ownPageRefusals, ownPageWords } from '../own-pages/messages.ts';
 import { draftForm } from './draft.page.tsx';
@@ -116,8 +116,8 @@ export const addressScreens: ActScreens = fieldScreens({
     hidden: {},
     saved: { address: edited.post.slug, placement: edited.post.placement },
   }),
-  act: async ({ ctx, viewer }, { post }, { values, once }) => {
-    const address = addressFrom(values.address || post.title.fr);
+  act: async ({ ctx, viewer }, { post, content }, { values, once }) => {
+    const address = addressFrom(values.address || (content.heading.title ?? post.title).fr);
     return address === ''
       ? refuse(invalidAddress)
       : placePage(ctx, viewer, post, { ...values, address, once });

@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isId } from '#kit/base/ids.ts';
 import { ok, type Result } from '#kit/base/result.ts';
+import { isOffered } from '#kit/context/areas.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
 import { found } from '#kit/http/stop.ts';
@@ -12,6 +13,7 @@ import { versionField } from '../core/fields.component.ts';
 import { headingId, type PageContent, type PageName, pages, placeOf } from '../core/page.rules.ts';
 import { pageVerbs } from '../core/permissions.ts';
 import { canEdit } from '../core/scope.page.ts';
+import { siteFrame, siteState } from '../core/site.queries.ts';
 import { listPosts, type Post } from '../posts/queries.ts';
 import { savePage } from './actions.ts';
 import { earlierContent, findAddedPage, findPage, type Page } from './queries.ts';
@@ -45,13 +47,34 @@ async function otherPages(visit: Visit): Promise<EditedPage['others']> {
   const offered: readonly [PageName, boolean][] = [
     ['home', await canEdit(visit, 'page.edit')],
     ['territory', Boolean(territory) && (await canEdit(visit, 'page.edit'))],
-    ['programme', await canEdit({ ...visit, ctx: instance }, 'instance_page.edit')],
+    [
+      'programme',
+      isOffered(instance, pages.programme) &&
+        (await canEdit({ ...visit, ctx: instance }, 'instance_page.edit')),
+    ],
   ];
   const writes = isOfSite && (await canEdit(visit, 'post.write'));
   return {
     names: offered.flatMap(([name, isOffered]) => (isOffered && (isOfSite || name !== 'home') ? name : [])),
     added: writes ? await listPosts(visit.ctx, { kind: 'page', state: 'any' }) : null,
   };
+}
+
+/** For a preview: the menu and the footer as they will be once this added page is published. */
+export async function withOwnEntry(visit: Visit, { post, content }: Page): Promise<Visit> {
+  if (!post?.placement || post.placement === 'none') return visit;
+  const state = await siteState(visit.ctx);
+  const { id, slug: address, placement } = post;
+  const own = {
+    id,
+    address,
+    placement,
+    territoryId: visit.ctx.territory?.id ?? null,
+    title: content.heading.title ?? post.title,
+  };
+  const rank = state.linkedPages.findIndex((one) => one.id === id);
+  const linkedPages = rank < 0 ? [...state.linkedPages, own] : state.linkedPages.with(rank, own);
+  return { ...visit, site: siteFrame({ ...state, linkedPages }, visit, visit.site.emptyPaths ?? []) };
 }
 
 /** The version that an edit is saved on top of. */

@@ -11,7 +11,7 @@ import { noteText } from '#register/public.ts';
 import type { HighlightKind, Section } from '../core/page.rules.ts';
 import { hrefOf, langOf, PageText, TextLink } from '../core/text.component.tsx';
 import { PostList } from '../posts/list.component.tsx';
-import { listPosts } from '../posts/queries.ts';
+import { listPosts, openingLength } from '../posts/queries.ts';
 import { chain, findings, NoteMark, type PageCase } from './case.component.tsx';
 import { champions, type Highlight, rounds } from './companies.component.tsx';
 import { highlightWords } from './highlights.messages.ts';
@@ -84,7 +84,7 @@ const events: Draw = async (visit) => {
 
 const posts: Draw = async (visit) => {
   const w = inLang(highlightWords, visit.lang);
-  const latest = await listPosts(visit.ctx, { limit: 3 });
+  const latest = await listPosts(visit.ctx, { limit: 3, textMax: openingLength });
   if (latest.length === 0) return null;
   const body = <PostList visit={visit} posts={latest} level="h3" />;
   return { title: w.news, body, more: { path: '/actualites', label: w.allNews } };

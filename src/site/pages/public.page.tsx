@@ -24,7 +24,7 @@ import {
 } from '../core/page.rules.ts';
 import { pageVerbs } from '../core/permissions.ts';
 import { asVisitor } from '../core/preview.component.tsx';
-import { canEdit } from '../core/scope.page.ts';
+import { canEdit, movedTo } from '../core/scope.page.ts';
 import { filledSections, identityOf, sitePath, siteState } from '../core/site.queries.ts';
 import { hrefOf, langOf } from '../core/text.component.tsx';
 import { privacyNotice } from '../legal/processing.component.tsx';
@@ -33,7 +33,7 @@ import { summaryOfPage } from './added.rules.ts';
 import { announcedLinks } from './announced.component.tsx';
 import { CaseFigures, type PageCase, readCase } from './case.component.tsx';
 import { DraftNotice } from './draft.page.tsx';
-import { loadPage } from './editing.page.ts';
+import { loadPage, withOwnEntry } from './editing.page.ts';
 import { PageFigure, PageImg } from './image.component.tsx';
 import { LinkCards } from './items.component.tsx';
 import { pageWords } from './messages.ts';
@@ -207,11 +207,7 @@ export function showPage(name: PageName, layout: PageLayout = plainLayout): Scre
 /** GET /pages/:slug. An earlier address leads to the present one. */
 export const showAddedPage: Screen = async (visit) => {
   const post = await readablePage(visit);
-  if (post.slug !== visit.params['slug']) {
-    // Browsers must ask again, since the page may take this address back.
-    const headers = { location: visit.href(post.path) + visit.url.search, 'cache-control': 'no-cache' };
-    return new Response(null, { status: 301, headers });
-  }
+  if (post.slug !== visit.params['slug']) return movedTo(visit, post.path);
   const shown = await findAddedPage(visit.ctx, post, post.withdrawn ? 'latest' : 'published');
   return drawPage(visit, shown, plainLayout, await canEdit(visit, 'post.write'));
 };
@@ -220,7 +216,8 @@ export const showAddedPage: Screen = async (visit) => {
 export function showPreview(layout: PageLayout = plainLayout): Screen {
   return async (visit) => {
     const edited = await loadPage(visit);
-    return drawPage(asVisitor(visit, placeOf(edited).path), edited, layout, false);
+    const shown = asVisitor(visit, placeOf(edited).path);
+    return drawPage(await withOwnEntry(shown, edited), edited, layout, false);
   };
 }
 

@@ -2,7 +2,6 @@ import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
-import { slugOf } from '#kit/base/slug-of.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
@@ -16,6 +15,7 @@ import { requireEditor, type SaveRefusal } from '../core/editor.actions.ts';
 import { postVerb, sitePermissions } from '../core/permissions.ts';
 import { ownedBySite } from '../core/site.queries.ts';
 import type { PostSource, SiteTables } from '../core/tables.ts';
+import { followTitle, moveSlug, newSlug } from './address.actions.ts';
 import type { Post } from './queries.ts';
 import { hasTableOrPicture } from './text.rules.ts';
 
@@ -48,11 +48,12 @@ export async function publishPost(
   ctx: Ctx,
   viewer: Viewer,
   draft: PostDraft,
-  // `/actualites/nouvelle` is the form.
-  { id, slug } = { id: newId(ctx.now()), slug: slugOf(draft.titleFr).replace(/^nouvelle$/, 'une-nouvelle') },
+  given?: { readonly id: string; readonly slug: string },
 ): Promise<Result<string, PostRefusal>> {
   await requireEditor(ctx, viewer, postVerb(draft.labelCall));
   const at = ctx.now();
+  const [id, ofSite] = [given?.id ?? newId(at), await ownedBySite(ctx)];
+  const taken = { field: 'titleFr', code: 'SLUG_TAKEN' } as const;
   const { publishAt = null, keepAsDraft } = draft;
   const event = publishAt ? 'post.scheduled' : keepAsDraft ? 'post.drafted' : 'post.published';
   return runAction<string, PostRefusal>(ctx, {
@@ -60,6 +61,8 @@ export async function publishPost(
     once: draft.once,
     events: { event, subject: `site/post/${id}` },
     work: async (tx) => {
+      const slug = given?.slug ?? (await newSlug(tx, { ofSite, id }, draft.titleFr));
+      if (slug === null) return refuse(taken);
       await tx
         .withTables<SiteTables>()
         .insertInto('site.post')
@@ -79,9 +82,7 @@ export async function publishPost(
       if (keepAsDraft || publishAt) await storeDraftMark(tx, id, at);
       return ok(slug);
     },
-    constraints: {
-      post_slug_once: { field: 'titleFr', code: 'SLUG_TAKEN' },
-    },
+    constraints: { post_slug_once: taken },
   });
 }
 
@@ -150,22 +151,25 @@ export async function storeVersion(
 type Changed = Promise<Result<string, SaveRefusal>>;
 const alreadyDone: SaveRefusal = { field: null, code: 'ALREADY_DONE' };
 
-/** Adds the version that follows `number`. The address does not change. */
+/** Adds the version that follows `number`. A draft's address follows its title; another post's changes only if one is given. */
 export async function correctPost(
   ctx: Ctx,
   viewer: Viewer,
   id: string,
   number: number,
-  draft: PostDraft,
-): Changed {
-  const slug = await ownSlug(ctx, viewer, id);
-  return runAction<string, SaveRefusal>(ctx, {
+  draft: PostDraft & { readonly address?: string },
+): Promise<Result<string, SaveRefusal | Fault<'POST_ADDRESS_TAKEN'>>> {
+  const [slug, ofSite] = [await ownSlug(ctx, viewer, id), await ownedBySite(ctx)];
+  const address = draft.address || slug;
+  return runAction<string, SaveRefusal | Fault<'POST_ADDRESS_TAKEN'>>(ctx, {
     allowed: those(sitePermissions, 'post.write'),
     once: draft.once,
     events: { event: 'post.corrected', subject: `site/post/${id}`, data: { number: number + 1 } },
     work: async (tx) => {
       await storeVersion(tx, id, number + 1, draft, ctx.now());
-      return ok(slug);
+      if (address !== slug && !(await moveSlug(tx, { ofSite, id }, address)))
+        return refuse({ field: 'address', code: 'POST_ADDRESS_TAKEN' });
+      return ok((await followTitle(tx, id)) ?? address);
     },
     constraints: { post_version_once: { field: null, code: 'CHANGED_MEANWHILE' } },
   });
@@ -214,6 +218,7 @@ export async function liftWithdrawal(
   const db = tx.withTables<SiteTables>();
   // The post's row first, as when it is scheduled.
   await db.selectFrom('site.post').select('id').where('id', '=', id).forUpdate().execute();
+  await followTitle(tx, id);
   const lifted = await db
     .deleteFrom('site.post_withdrawal')
     .where('post_id', '=', id)

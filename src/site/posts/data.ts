@@ -9,7 +9,7 @@ export const postsData: DataWithFiles = {
   tables: {
     'site.post': {
       page: "case kind when 'news' then '/actualites/' || slug when 'page' then '/pages/' || address end",
-      plain: 'slug happened_on kind placement label_call',
+      plain: 'slug former_slugs happened_on kind placement label_call',
       text: 'source address documents',
       files: {
         hashes: Array.from({ length: documentsMax }, (_, rank) => `documents #>> '{${rank},sha256}'`),

@@ -55,6 +55,12 @@ export const siteWords = {
     fr: 'Elle suffit : vous pouvez laisser le français vide.',
     en: 'It is enough on its own: you may leave the French blank.',
   },
+  address: { fr: 'Adresse de l’actualité', en: 'Post address' },
+  addressHint: {
+    fr: 'Ce qui suit /actualites/ dans le lien. Si vous la changez, l’ancien lien mène toujours à l’actualité.',
+    en: 'What follows /actualites/ in the link. If you change it, the old link still leads to the post.',
+  },
+  schedule: { fr: 'Programmer la publication', en: 'Schedule the post' },
   dateAndSource: { fr: 'Date et source', en: 'Date and source' },
   draft: { fr: 'Brouillon : seule votre équipe le voit.', en: 'Draft: only your team sees it.' },
   writtenAt: { fr: 'Écrit le', en: 'Written on' },

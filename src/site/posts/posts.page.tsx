@@ -23,12 +23,15 @@ import { JsonLd } from '#kit/ui/json-ld.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import type { PageAction } from '#kit/ui/page-head.tsx';
 import { askedPage, pageLinks } from '#kit/ui/paged.tsx';
+import { addressFrom } from '../core/address.rules.ts';
 import { requireEditor } from '../core/editor.actions.ts';
 import { editorWords } from '../core/editor.messages.ts';
 import { dateField, urlField, versionField } from '../core/fields.component.ts';
+import { LinksTo } from '../core/links.component.tsx';
+import { withLinksChecked } from '../core/links.queries.ts';
 import { postVerb } from '../core/permissions.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
-import { canEdit } from '../core/scope.page.ts';
+import { canEdit, movedTo } from '../core/scope.page.ts';
 import { sitePath, siteState } from '../core/site.queries.ts';
 import { langOf, TextLink } from '../core/text.component.tsx';
 import { readablePost, unpublishedPosts } from './access.page.ts';
@@ -43,8 +46,8 @@ import {
 import { imagePath, linkedBody, PostFigure, PostText } from './content.component.tsx';
 import { PostList } from './list.component.tsx';
 import { postImageRefusals, siteWords, stateRefusals } from './messages.ts';
-import { countPosts, listPosts, type Post, territoryOfPost } from './queries.ts';
-import { publishAtField } from './schedule.component.ts';
+import { countPosts, listPosts, openingLength, type Post, territoryOfPost } from './queries.ts';
+import { publishAtField, scheduleData } from './schedule.component.ts';
 import { schedulePost } from './states.actions.ts';
 import { postListPath, summaryOf } from './text.rules.ts';
 import { richEditorData } from './text-pictures.page.ts';
@@ -56,7 +59,11 @@ export const showPosts: Screen = async (visit) => {
   const w = inLang(siteWords, visit.lang);
   const total = await countPosts(visit.ctx);
   const number = Math.min(askedPage(visit), Math.ceil(total / pageSize) || 1);
-  const posts = await listPosts(visit.ctx, { limit: pageSize, offset: (number - 1) * pageSize });
+  const posts = await listPosts(visit.ctx, {
+    textMax: openingLength,
+    limit: pageSize,
+    offset: (number - 1) * pageSize,
+  });
   const writes = await canEdit(visit, 'post.write');
   const withdrawn = await unpublishedPosts(visit, pageSize);
   const { subscribePath, joinPath } = visit.site;
@@ -106,6 +113,7 @@ export const showPost: Screen = async (visit) => {
   const slug = visit.params['slug'] ?? '';
   const post = await readablePost(visit);
   if (!post) return redirectToOwner(visit, slug);
+  if (post.slug !== slug) return movedTo(visit, post.path);
   const writes = await canEdit(visit, postVerb(post.labelCall));
   const figures = post.images.map((image) => (
     <PostFigure
@@ -116,7 +124,9 @@ export const showPost: Screen = async (visit) => {
       removalPath={writes && `${imagePath(post, image)}/retrait`}
     />
   ));
-  const others = (await listPosts(visit.ctx, { limit: 4 })).filter(({ id }) => id !== post.id).slice(0, 3);
+  const others = (await listPosts(visit.ctx, { limit: 4, textMax: openingLength }))
+    .filter(({ id }) => id !== post.id)
+    .slice(0, 3);
   return page(visit, {
     title: post.title[visit.lang],
     description: summaryOf(post.body[visit.lang]),
@@ -217,6 +227,10 @@ export const showFeed: Screen = async (visit) => {
   const w = inLang(siteWords, visit.lang);
   const posts = await listPosts(visit.ctx, { limit: 100 });
   const absolute = (path: string) => visit.site.publicUrl + visit.href(path);
+  const texts = await withLinksChecked(
+    visit,
+    posts.map((post) => linkedBody(post, absolute)?.[visit.lang] ?? post.typedBody[visit.lang]),
+  );
   const body = atomFeed({
     lang: visit.lang,
     title: `${visit.site.identity.name} — ${w.posts}`,
@@ -224,11 +238,11 @@ export const showFeed: Screen = async (visit) => {
     home: absolute('/actualites'),
     author: visit.site.identity.name,
     updated: visit.ctx.now(),
-    entries: posts.map((post) => ({
+    entries: posts.map((post, rank) => ({
       id: post.id,
       address: absolute(`/actualites/${post.slug}`),
       title: post.title[visit.lang],
-      text: withoutLiteralMarks(linkedBody(post, absolute)?.[visit.lang] ?? post.typedBody[visit.lang]),
+      text: withoutLiteralMarks(texts[rank] ?? ''),
       published: post.publishedAt,
       updated: updatedAt(post),
     })),
@@ -321,7 +335,7 @@ export function postScreens(load: (visit: Visit) => Promise<PreparedPost | null>
       title: siteWords.write[visit.lang],
       button: publishButtons(visit.lang),
       crumbs: crumbsTo(visit, null),
-      data: editorData(visit, prepared?.labelCall),
+      data: { ...editorData(visit, prepared?.labelCall), ...scheduleData(visit) },
     }),
     act: async ({ ctx, viewer }, prepared, { values: { photo, publish, ...typed }, once }) => {
       if (!publish && typed.publishAt)
@@ -352,11 +366,20 @@ export const newPostScreens: ActScreens = postScreens(async ({ ctx, viewer }) =>
   return null;
 });
 
+/** A stored address that is left as it is may be longer than a new one. */
+function addressField({ slug }: Post): FormField<string> {
+  return ask
+    .text(siteWords.address, { hint: siteWords.addressHint, max: 200 })
+    .parse((text) => (text === slug ? slug : addressFrom(text) || null), 'ADDRESS_INVALID', String)
+    .or('');
+}
+
 export const editPostScreens: ActScreens = fieldScreens({
   load: async (visit) => found(await loadPost(visit)),
   checksVersion: true,
   fields: (_, post) => ({
     ...newsFields,
+    address: post.draft ? ask.fixed('') : addressField(post),
     version: versionField(post.number),
   }),
   page: (visit, post) => ({
@@ -366,7 +389,12 @@ export const editPostScreens: ActScreens = fieldScreens({
     crumbs: crumbsTo(visit, post),
     hidden: { version: String(post.number) },
     data: editorData(visit, post.labelCall),
-    saved: { ...editedTexts(inSyntax2(post)), happenedOn: post.happenedOn, source: post.source },
+    saved: {
+      ...editedTexts(inSyntax2(post)),
+      happenedOn: post.happenedOn,
+      source: post.source,
+      address: post.slug,
+    },
   }),
   act: ({ ctx, viewer }, post, { values: { version, ...typed }, once }) =>
     correctPost(ctx, viewer, post.id, version, { ...typed, syntax: 2, once }),
@@ -382,7 +410,7 @@ export const unpublishScreens: ActScreens = fieldScreens({
   page: (visit, post) => {
     const w = inLang(siteWords, visit.lang);
     const [title, lead] = post.publishAt ? [w.unschedule, w.unscheduleLead] : [w.unpublish, w.unpublishLead];
-    return { title, lead, crumbs: crumbsTo(visit, post) };
+    return { title, lead, crumbs: crumbsTo(visit, post), before: <LinksTo visit={visit} ids={[post.id]} /> };
   },
   act: ({ ctx, viewer }, post, { values }) =>
     post.publishAt
@@ -402,7 +430,9 @@ export const republishScreens: ActScreens = fieldScreens({
       title,
       lead,
       crumbs: crumbsTo(visit, post),
-      ...(publishAt && { values: { publishAt }, button: w.save }),
+      ...(publishAt
+        ? { values: { publishAt }, button: w.save }
+        : post.draft && { data: scheduleData(visit) }),
     };
   },
   act: ({ ctx, viewer }, post, { values: { publishAt } }) =>

@@ -72,17 +72,20 @@ interface PostFilter {
   /** News unless said. */
   readonly kind?: PostKind;
   readonly id?: string;
-  /** Of a news item. */
+  readonly ids?: readonly string[];
+  /** Of a news item: its present one, or an earlier one. */
   readonly slug?: string;
   readonly labelCall?: string;
   readonly limit?: number;
   readonly offset?: number;
+  /** Reads only so many characters of each body, and its first picture. */
+  readonly textMax?: number;
   /** Only what is public, unless said. */
   readonly state?: 'withdrawn' | 'held' | 'any' | 'deleted too';
 }
 
 /** The one rule of what visitors read. A scheduled post is a draft, and so withdrawn, until `publishDuePosts` publishes it. */
-const isPublic = sql<boolean>`(post.deleted_at is null and post.id not in (select post_id from site.post_withdrawal))`;
+export const isPublic = sql<boolean>`(post.deleted_at is null and post.id not in (select post_id from site.post_withdrawal))`;
 
 /**
  * A site that is not confirmed publishes no scheduled post. One that was scheduled before a restore or a move waits until a person
@@ -91,6 +94,22 @@ const isPublic = sql<boolean>`(post.deleted_at is null and post.id not in (selec
 export const isHeld: RawBuilder<boolean> = sql`(post.publish_at is not null and (not ${siteMaySendUnaskedSql} or exists (
   select from totem.site_state where since is not null and not exists (select from journal.entry
     where subject = 'site/post/' || post.id and event = 'post.scheduled' and entry.at > site_state.since))))`;
+
+/** The `textMax` of a card or a search result, which show the first paragraph. */
+export const openingLength = 1500;
+
+function bodyColumn(name: 'body_fr' | 'body_en', textMax: number | undefined): RawBuilder<string> {
+  const body = sql.ref<string>(`version.${name}`);
+  if (textMax === undefined) return body;
+  if (textMax === 0) return sql`''::text`;
+  return sql`case when length(${body}) <= ${textMax} then ${body} else left(${body}, ${textMax}) || '…' || case version.syntax
+    when 2 then coalesce(chr(10) || chr(10) || substring(${body} from '(?n)^!\\[.*\\]\\(image:[\\w-]+\\)'), '') else '' end end`;
+}
+
+/** The day the thing happened orders the news; the day it was written only when the former is not known. */
+export function postDay(): RawBuilder<string> {
+  return sql`coalesce(post.happened_on, to_char(post.published_at at time zone ${timeZone()}, 'YYYY-MM-DD'))`;
+}
 
 type Version = SiteTables['site.post_version'];
 
@@ -127,14 +146,22 @@ function imagesOf(
 
 /** The posts of the site being read, each in its last version: news newest first, pages in the team's order. */
 export async function listPosts(ctx: Ctx, options: PostFilter): Promise<Post[]> {
-  const { kind = 'news' } = options;
+  const { kind = 'news', slug } = options;
   let query = ctx.db
     .withTables<SiteTables>()
     .selectFrom('site.post as post')
     .innerJoin('site.post_version as version', 'version.post_id', 'post.id')
     .leftJoin('site.post_withdrawal as withdrawal', 'withdrawal.post_id', 'post.id')
     .leftJoin('site.post_draft as draft', 'draft.post_id', 'post.id')
-    .selectAll('version')
+    .select([
+      'version.post_id',
+      'version.number',
+      'version.at',
+      'version.title_fr',
+      'version.title_en',
+      'version.syntax',
+    ])
+    .select((['body_fr', 'body_en'] as const).map((name) => bodyColumn(name, options.textMax).as(name)))
     .select(['post.id', 'post.slug', 'post.happened_on', 'post.published_at', 'post.source'])
     .select(['post.address', 'post.placement', 'post.label_call', 'post.documents'])
     .select(['post.publish_at', 'post.deleted_at', isHeld.as('is_held')])
@@ -149,11 +176,8 @@ export async function listPosts(ctx: Ctx, options: PostFilter): Promise<Post[]> 
         .whereRef('later.post_id', '=', 'post.id'),
     )
     .$if(kind === 'page', (pages) => pages.orderBy('post.sort_order').orderBy('post.id'))
-    // The day the thing happened orders the page; the day it was written only when the former is not known.
-    .orderBy(
-      sql`coalesce(post.happened_on, to_char(post.published_at at time zone ${timeZone()}, 'YYYY-MM-DD'))`,
-      'desc',
-    )
+    .$if(slug !== undefined, (all) => all.orderBy(sql`post.slug <> ${slug}`))
+    .orderBy(postDay(), 'desc')
     .orderBy('post.id', 'desc')
     .offset(options.offset ?? 0);
   if (options.limit !== undefined) query = query.limit(options.limit);
@@ -161,7 +185,9 @@ export async function listPosts(ctx: Ctx, options: PostFilter): Promise<Post[]> 
   if (options.state === 'withdrawn') query = query.where('withdrawal.post_id', 'is not', null);
   if (options.state === 'held') query = query.where(isHeld);
   if (options.state !== 'deleted too') query = query.where('post.deleted_at', 'is', null);
-  if (options.slug !== undefined) query = query.where('post.slug', '=', options.slug);
+  if (slug !== undefined)
+    query = query.where(sql<boolean>`(post.slug = ${slug} or ${slug} = any(post.former_slugs))`);
+  if (options.ids) query = query.where(sql<boolean>`post.id = any(${options.ids}::uuid[])`);
   if (options.id !== undefined) query = query.where('post.id', '=', options.id);
   if (options.labelCall !== undefined) query = query.where('post.label_call', '=', options.labelCall);
   const rows = await query.execute();

@@ -23,3 +23,8 @@ export function publishAtField({ ctx, lang }: Visit): FormField<Date | null> {
     )
     .optional();
 }
+
+/** For `schedule.island.ts`: the two labels of the form's button. */
+export function scheduleData({ lang }: Visit): Record<string, string> {
+  return { 'publish-now': w.publish[lang], 'publish-later': w.schedule[lang] };
+}

@@ -12,6 +12,7 @@ import type { List } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { stateChoices } from '#kit/lists/states.ts';
 import { page } from '#kit/ui/page.tsx';
+import { LinksTo } from '../core/links.component.tsx';
 import { mayEditSite, postVerb, type SiteVerb } from '../core/permissions.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
 import { siteState } from '../core/site.queries.ts';
@@ -56,7 +57,9 @@ export async function postList({ ctx, viewer, lang, href }: Visit): Promise<List
   const state = await siteState(ctx);
   const may = (verb: SiteVerb): boolean => mayEditSite(viewer, verb, state, ctx.territory);
   if (!may('post.write') && !may('labels.announce')) throw new Stop('FORBIDDEN');
-  const rows = (await listPosts(ctx, { state: 'deleted too' })).filter((one) => may(postVerb(one.labelCall)));
+  const rows = (await listPosts(ctx, { state: 'deleted too', textMax: 0 })).filter((one) =>
+    may(postVerb(one.labelCall)),
+  );
   const all = [
     { id: 'actualites', caption: w.posts },
     { id: 'corbeille', caption: w.bin },
@@ -141,6 +144,10 @@ export function bulkScreens(step: keyof typeof steps): ActScreens {
         applies: (row: Post) => from.some((state) => state === stateOf(row)),
         fields: ask.group({}),
         page: { title: w[label], lead: leads[label] },
+        about: (rows) =>
+          (label === 'unpublish' || label === 'delete') && (
+            <LinksTo visit={visit} ids={rows.map(({ id }) => id)} />
+          ),
         act: async ({ ctx, viewer }, rows) => {
           const at = ctx.now();
           const done = await changePosts(ctx, viewer, rows, label, at);
@@ -159,6 +166,7 @@ export const deleteScreens: ActScreens = fieldScreens({
     title: siteWords.delete[visit.lang],
     kicker: post.title[visit.lang],
     lead: siteWords.deleteLead[visit.lang],
+    before: <LinksTo visit={visit} ids={[post.id]} />,
     crumbs: crumbsTo(visit, post),
     button: { label: siteWords.delete[visit.lang], kind: 'danger' },
   }),

@@ -4,6 +4,7 @@ import { createCache } from '#kit/cache/cache.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import {
   type Entry,
+  type LargePageKind,
   matchesRoute,
   type PageKind,
   type PublicPages,
@@ -18,6 +19,10 @@ import { listedPages } from './fixed-pages.queries.ts';
 
 export function kindsOf(declared: readonly PublicPages[]): PageKind[] {
   return declared.flatMap((one) => one.kinds ?? []);
+}
+
+export function largeKindsOf(declared: readonly PublicPages[]): LargePageKind[] {
+  return declared.flatMap((one) => one.largeKinds ?? []);
 }
 
 /** Sitemaps and previews show what a visitor without an account sees, whoever asks for them. */
@@ -60,8 +65,5 @@ export async function findEntry(
     return (await entriesOf(kind, visitor(ctx))).find(
       (one) => splitScope(one.path).path === path || one.formerPaths?.includes(path),
     );
-  return declared
-    .flatMap((one) => one.largeKinds ?? [])
-    .find(hasRoute)
-    ?.find(ctx, path);
+  return largeKindsOf(declared).find(hasRoute)?.find(ctx, path);
 }

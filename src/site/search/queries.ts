@@ -2,6 +2,7 @@ import { offered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import {
   type Entry,
+  type LargePageKind,
   type PublicPages,
   type ResultKind,
   resultKinds,
@@ -18,7 +19,7 @@ import {
   searchDirectory,
 } from '#register/public.ts';
 import { hostedTerritories, isRoot, sitePath, siteState } from '../core/site.queries.ts';
-import { entriesOf, kindsOf } from './entries.queries.ts';
+import { entriesOf, kindsOf, largeKindsOf } from './entries.queries.ts';
 import { fixedPages, listedPages } from './fixed-pages.queries.ts';
 import { currentFirst, matchEntries, searchedPage } from './rules.ts';
 import { readQuestion } from './topics.rules.ts';
@@ -49,6 +50,11 @@ export async function searchSite(
       all.push(await searchActors(reader.ctx, query, page));
       continue;
     }
+    const search = ownSearch(declared, kind);
+    if (search) {
+      all.push({ kind, near: false, ...(await searchLargeKind(search, reader, query, page)) });
+      continue;
+    }
     const { full: matches, partial } = matchEntries(await entriesFoundAs(kind, declared, reader), query);
     const from = (Math.min(page, Math.ceil(matches.length / resultsPerPage)) - 1) * resultsPerPage;
     all.push({
@@ -60,6 +66,29 @@ export async function searchSite(
     });
   }
   return all;
+}
+
+type OwnSearch = NonNullable<LargePageKind['search']>;
+
+function ownSearch(declared: readonly PublicPages[], kind: ResultKind | undefined): OwnSearch | undefined {
+  return kind && largeKindsOf(declared).find((one) => one.foundAs === kind)?.search;
+}
+
+async function searchLargeKind(
+  search: OwnSearch,
+  reader: SearchReader,
+  query: string,
+  page: number,
+): Promise<Pick<Results, 'total' | 'entries' | 'partial'>> {
+  const asked = { query, offset: 0, limit: resultsPerPage };
+  const first = await search(reader, asked);
+  const pages = Math.ceil(first.total / resultsPerPage);
+  const offset = (Math.min(page, pages) - 1) * resultsPerPage;
+  const found = offset > 0 ? await search(reader, { ...asked, offset }) : first;
+  return {
+    ...found,
+    partial: page < pages ? [] : (await search(reader, { ...asked, isPartial: true })).entries,
+  };
 }
 
 async function entriesFoundAs(
@@ -94,9 +123,13 @@ export async function answerQuestion(
   const [first] = answers;
   if (!first) return [];
   const { lists, under } = first.topic;
-  const ofKind = lists ? await entriesFoundAs(lists, declared, reader) : [];
+  const search = ownSearch(declared, lists);
+  const some = async (query: string): Promise<Entry[] | undefined> =>
+    (await search?.(reader, { query, offset: 0, limit: recordsShown }))?.entries;
+  const ofKind = (await some('')) ?? (lists ? await entriesFoundAs(lists, declared, reader) : []);
   const listed = ofKind.filter(({ path }) => path.startsWith(under ?? ''));
-  const named = first.rest.length > 0 ? matchEntries(listed, first.rest.join(' ')).full : [];
+  const rest = first.rest.join(' ');
+  const named = rest === '' ? [] : ((await some(rest)) ?? matchEntries(listed, rest).full);
   const matching = under ? currentFirst(named) : named;
   const records = matching.length === 0 && names.length === 0 && !under ? currentFirst(listed) : matching;
   const pages = answers.flatMap(({ page, topic }): Entry[] => {

@@ -4,12 +4,13 @@ import { insideReader } from '#council/public.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { nobody } from '#kit/context/viewer.ts';
 import { mandatesInForce } from '#people/public.ts';
+import { apiAs } from '../../../test/harness/api-client.ts';
 import { slug as envelope, propose } from '../../../test/harness/committee-file.ts';
 import { anotherFile } from '../../../test/harness/funding-steps.ts';
 import { addForeignFiles, addHiddenFacts, marker } from '../../../test/harness/hidden-facts.ts';
 import { committeeVotes, constituteCommittee } from '../../../test/harness/investment-committee.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
-import { story } from '../../../test/harness/world.ts';
+import { onPeople, story } from '../../../test/harness/world.ts';
 import { searchPageWords } from './messages.ts';
 
 async function search(who: Visitor, query: string, more = '') {
@@ -43,6 +44,32 @@ story('one box finds each kind, whatever the accents and case, and each result o
     assert.deepEqual(counts, [], query);
     assert.doesNotMatch(page.body, /<script>/);
   }
+});
+
+onPeople('a post is found by the words of its last version, those of its title first', async (world) => {
+  const [api, visitor] = [await apiAs(world, 'territory-lead'), world.visitor()];
+  const add = (title: string, body: string, state = 'published') =>
+    api.done('POST', '/posts', { title: { fr: title }, body: { fr: body }, state });
+  const found = async (query: string) =>
+    (await search(visitor, query, '&type=actualites')).paths.map((path) => path.split('/').at(-1));
+  await add('Hydrogène', 'Une usine de 12 500 m², pour l’œuvre des cheminots.');
+  await add('Bilan', 'Les usines d’hydrogène et la microélectronique.');
+  await add('Secret', 'Hydrogène', 'draft');
+  const { id } = await add('Erratum', 'Zanzibar');
+  await api.done('PATCH', `/posts/${id}`, { body: { fr: 'Tombouctou' } });
+  const expected = {
+    HYDROGENE: ['hydrogene', 'bilan'],
+    hydro: ['hydrogene', 'bilan'],
+    électronique: ['bilan'],
+    oeuvres: ['hydrogene'],
+    '12 500': ['hydrogene'],
+    // The second holds only one of the words.
+    'usine cheminot': ['hydrogene', 'bilan'],
+    tombouctou: ['erratum'],
+    zanzibar: [],
+    "a:* & !'b\\ (": [],
+  };
+  for (const [query, slugs] of Object.entries(expected)) assert.deepEqual(await found(query), slugs, query);
 });
 
 story('a question in everyday words leads first to the page that answers it', async (world) => {

@@ -6,6 +6,7 @@ import { newUser } from '../../../test/harness/site-steps.ts';
 import { storedRow } from '../../../test/harness/stored.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onEmpty, story } from '../../../test/harness/world.ts';
+import { pageNames } from '../core/editor.messages.ts';
 import { optionalAreas } from '../core/settings.rules.ts';
 import { areaField } from './form.rules.ts';
 import { settingsWords } from './messages.ts';
@@ -55,6 +56,7 @@ onEmpty('a territory alone sees nothing of a programme, a council or an unticked
 
   const home = await lead.get('/mon-espace');
   assert.doesNotMatch(home.root.text, /programme|conseil|financement|enquête|de la candidature/i);
+  (await lead.get('/territoire/pages')).shows(pageNames.territory).lacks(pageNames.programme);
   const settings = await lead.get('/reglages');
   assert.doesNotMatch(settings.text, /programme|assemblée|payer|signer/i);
   assert.equal(settings.root.querySelectorAll('a[href*="/en-tete/"]').length, 1);

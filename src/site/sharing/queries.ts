@@ -9,7 +9,7 @@ import {
 } from '#kit/context/public-pages.ts';
 import type { Scope } from '#kit/context/scope.ts';
 import { hostedTerritories, sitePath, siteState } from '../core/site.queries.ts';
-import { entriesOf, findEntry, kindsOf, visitor } from '../search/entries.queries.ts';
+import { entriesOf, findEntry, kindsOf, largeKindsOf, visitor } from '../search/entries.queries.ts';
 import { listedPages } from '../search/fixed-pages.queries.ts';
 
 export interface PublicPaths {
@@ -45,7 +45,11 @@ async function readListings(declared: readonly PublicPages[], ctx: Ctx): Promise
 }
 
 /** By full path, the last change of these pages and of those that list them. */
-async function readDates(listings: readonly Listing[], ctx: Ctx): Promise<Map<string, Date>> {
+async function readDates(
+  declared: readonly PublicPages[],
+  listings: readonly Listing[],
+  ctx: Ctx,
+): Promise<Map<string, Date>> {
   const state = await siteState(ctx);
   const dates = new Map<string, Date>();
   const keepLatest = (site: Scope | undefined, { path, changedAt }: PageAddress): Date | undefined => {
@@ -63,6 +67,12 @@ async function readDates(listings: readonly Listing[], ctx: Ctx): Promise<Map<st
       for (const path of entry.listedOn ?? []) keepLatest(site, { path, changedAt });
     }
   }
+  for (const kind of largeKindsOf(declared))
+    for (const change of (await kind.changes?.(ctx)) ?? [])
+      keepLatest(
+        state.territories.find((one) => one.id === change.territoryId),
+        change,
+      );
   return dates;
 }
 
@@ -76,14 +86,12 @@ export async function publicPaths(declared: readonly PublicPages[], ctx: Ctx): P
   );
   const listed = [...new Set(paths)];
   const large = await Promise.all(
-    declared
-      .flatMap((one) => one.largeKinds ?? [])
-      .map(async (kind) => ({ kind, size: await kind.count(ctx) })),
+    largeKindsOf(declared).map(async (kind) => ({ kind, size: await kind.count(ctx) })),
   );
   return {
     total: large.reduce((sum, { size }) => sum + size, listed.length),
     range: async (from, count) => {
-      const dates = from < listed.length ? await readDates(listings, ctx) : null;
+      const dates = from < listed.length ? await readDates(declared, listings, ctx) : null;
       const pages: PageAddress[] = listed
         .slice(from, from + count)
         .map((path) => ({ path, changedAt: dates?.get(path) }));

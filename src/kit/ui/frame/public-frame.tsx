@@ -8,6 +8,7 @@ import { accessibilityLevels, frameWords } from '../../http/messages.ts';
 import type { NavLink, Visit } from '../../http/visit.ts';
 import { sections } from '../../http/workspace-sections.ts';
 import { ActingAs, Brand, DemoBanner, LanguageSwitch, SignOut } from '../frame-parts.tsx';
+import { typedHref } from '../rich-text/typed-href.ts';
 import { SiteSearch } from '../site-search.tsx';
 
 const allSections: Said = { fr: 'Plan du site', en: 'Site map' };
@@ -32,10 +33,6 @@ function SignInTools({ visit }: { visit: Visit }): VNode {
       <SignOut visit={visit} />
     </>
   );
-}
-
-function hrefOf(visit: Visit, { path }: NavLink): string {
-  return path.startsWith('/') ? visit.href(path) : path;
 }
 
 function isUnder(path: string, link: NavLink): boolean {
@@ -70,7 +67,7 @@ export function SiteHeader({ visit }: { visit: Visit }): VNode {
               {site.nav.map((link) => (
                 <li key={link.path}>
                   <a
-                    href={hrefOf(visit, link)}
+                    href={typedHref(visit, link.path)}
                     aria-current={link === current ? 'page' : undefined}
                     data-button={link.path === site.joinPath ? '' : undefined}
                   >
@@ -125,7 +122,7 @@ export function SiteFooter({ visit }: { visit: Visit }): VNode {
   const items = (links: readonly NavLink[]): VNode[] =>
     links.map((link) => (
       <li key={link.path}>
-        <a href={hrefOf(visit, link)}>{link.label}</a>
+        <a href={typedHref(visit, link.path)}>{link.label}</a>
       </li>
     ));
   const legalPages = [

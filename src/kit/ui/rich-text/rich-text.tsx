@@ -17,8 +17,8 @@ interface Props {
   readonly images: string;
   readonly topHeading: number;
   readonly lang?: Lang | undefined;
-  /** Rewrites the address of each link outside tables. */
-  readonly href?: (address: string) => string;
+  /** Rewrites the address of each link. */
+  readonly href?: ((address: string) => string) | undefined;
   /** Draws a data block, or a picture that has no file. Without it they are left out. */
   readonly drawOther?: (embed: Embed) => VNode;
 }
@@ -53,14 +53,23 @@ export function RichText({ visit, text, pictures, images, topHeading, lang, href
           );
         if (part.kind !== 'table') return drawOther?.(part);
         return (
-          <Table key={key} table={part} name={richTextWords.table[visit.lang](tables.indexOf(part) + 1)} />
+          <Table
+            key={key}
+            href={href}
+            table={part}
+            name={richTextWords.table[visit.lang](tables.indexOf(part) + 1)}
+          />
         );
       })}
     </div>
   );
 }
 
-function Table({ table, name }: { readonly table: RichTable; readonly name: string }): VNode {
+function Table({
+  table,
+  name,
+  href,
+}: Pick<Props, 'href'> & { readonly table: RichTable; readonly name: string }): VNode {
   const header = headerRows(table);
   const rows = alignedCells(table).map((cells, y) => (
     <tr key={y}>
@@ -73,7 +82,7 @@ function Table({ table, name }: { readonly table: RichTable; readonly name: stri
             colspan={colspan > 1 ? colspan : undefined}
             rowspan={rowspan > 1 ? rowspan : undefined}
             class={isNumber ? 'num' : undefined}
-            dangerouslySetInnerHTML={{ __html: inlineHtml(text) }}
+            dangerouslySetInnerHTML={{ __html: inlineHtml(text, href) }}
           />
         );
       })}
