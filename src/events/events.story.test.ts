@@ -544,3 +544,20 @@ onPeople('a replaced question takes over the answers only if the team says so', 
     { Repa: 'Poisson', Fonction: '' },
   ]);
 });
+
+onPeople('somebody who was checked in from the waiting list by mistake waits again', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const id = await publishEvent(lead, { capacity: '1' });
+  const door = `${events}/${id}/presences`;
+  for (const [name, state] of Object.entries({ Ana: 'registered', Bob: 'waiting', Cléo: 'waiting' }))
+    await saveForm(lead, `${events}/${id}/inscrits/nouvelle`, { name, state });
+  const states = async () => (await readRegistrations(world.ctx, id)).map((row) => row.state);
+  // Two people at the door tick the same name.
+  for (const page of [await lead.get(door), await lead.get(door)])
+    await lead.submit(page, `${attendanceWords.checkIn.fr}, Cléo`);
+  assert.deepEqual(await states(), ['registered', 'waiting', 'registered']);
+  await lead.submit(await lead.get(door), `${attendanceWords.undo.fr}, Cléo`);
+  await lead.submit(await lead.get(door), `${attendanceWords.checkIn.fr}, Ana`);
+  await lead.submit(await lead.get(door), `${attendanceWords.undo.fr}, Ana`);
+  assert.deepEqual(await states(), ['registered', 'waiting', 'waiting']);
+});

@@ -54,7 +54,9 @@ export const tickForm: DeclaredForm<{ event: TerritoryEvent; id: string; attende
       visit,
       event.id,
       (held) =>
-        held.filter((row) => row.id === id && isActive(row)).map((row) => withAttendance(row, attended)),
+        held
+          .filter((row) => row.id === id && isActive(row) && row.attended !== attended)
+          .map((row) => withAttendance(row, attended)),
       null,
     ),
   refusals: registrationRefusals,

@@ -48,9 +48,10 @@ export function hasTicket(event: TerritoryEvent, { state }: RegistrationValues):
   return state === 'registered' && event.state === 'published' && event.venue !== 'online';
 }
 
-/** Somebody who came has a seat, even in a full room. */
-export function withAttendance(row: RegistrationValues, attended: boolean): RegistrationValues {
-  return { ...row, attended, state: attended ? 'registered' : row.state };
+/** Somebody who came has a seat, even in a full room. If only the check-in gave that seat, undoing it makes them wait again. */
+export function withAttendance(row: Registration, attended: boolean): RegistrationValues {
+  const wasWaiting = row.attended && row.earlier?.state === 'waiting';
+  return { ...row, attended, state: attended ? 'registered' : wasWaiting ? 'waiting' : row.state };
 }
 
 /** Gives each registered row the lowest free seat, and each new row the last place in the queue. */
