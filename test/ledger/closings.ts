@@ -12,6 +12,7 @@ import { decimalEuros } from '#kit/base/money.ts';
 import { present, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Fault } from '#kit/http/form.ts';
+import { shownOutcome } from '../harness/shown-outcome.ts';
 import { Chance } from './chance.ts';
 import { codesOf, crowdVerbs, fileCrowd } from './crowd.ts';
 
@@ -54,15 +55,17 @@ export async function rejectCosts(
 ): Promise<Result<unknown, Fault>> {
   const stage = new Stage(ctx);
   const report = present(seen.reports.at(-1), 'a report was filed');
+  const manager = await stage.hand('fund-manager');
   const fields = {
     seen: reviewVersion(report),
+    shown: await shownOutcome(manager, seen, cents ? [{ line: 1, cents: `${cents}`, reason: 'Essai' }] : []),
     outcome: 'accepted',
     reasons: 'Essai',
     'why-1': 'Essai',
     ...more,
   };
   const sent = stage.sent({ ...fields, 'rejected-1': decimalEuros(cents) });
-  return (report.review ? correctCosts : reviewReport)(await stage.hand('fund-manager'), seen, sent);
+  return (report.review ? correctCosts : reviewReport)(manager, seen, sent);
 }
 
 /**

@@ -35,8 +35,8 @@ import { type Assessment, outcomeKey, readAssessment } from './settlement.rules.
 export interface Acceptance extends Assessment {
   /** The beneficiary reads them. */
   readonly reasons: string;
-  /** The `outcomeKey` of what the manager saw. The form's page never passes on a blank one. */
-  readonly shown?: string;
+  /** The `outcomeKey` of what the manager saw. */
+  readonly shown: string;
 }
 
 function mailOf(report: Report, outcome: ReviewOutcome): Said {
@@ -59,11 +59,11 @@ function mailOf(report: Report, outcome: ReviewOutcome): Said {
 async function planAcceptance(scene: StepScene, report: Report, acceptance: Acceptance): Promise<StepResult> {
   const { hand, db, application, row, once } = scene;
   assert(isAward(application), 'only an award has reports');
-  const { rejections, reasons, shown = '' } = acceptance;
+  const { rejections, reasons, shown } = acceptance;
   const outcome = await reviewOutcome({ ...hand, ctx: { ...hand.ctx, db } }, application, report, acceptance);
   const { costs, obstacle, withdrawnRecovery } = outcome;
   if (obstacle) return refuse(obstacle);
-  if (shown !== '' && shown !== outcomeKey(outcome)) return refuse({ field: null, code: 'OUTCOME_CHANGED' });
+  if (shown !== outcomeKey(outcome)) return refuse({ field: null, code: 'OUTCOME_CHANGED' });
   const committed = outcome.paid + outcome.toPay;
   if (outcome.isFinal && committed > awardTotals(application).committed) {
     // What was released may since have made room for another award.

@@ -8,6 +8,7 @@ import { fictitiousSiret } from '../../../test/harness/fictitious-numbers.ts';
 import { events } from '../../../test/harness/funding-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { sampleLives } from '../../../test/harness/random-life.ts';
+import { shownOutcome } from '../../../test/harness/shown-outcome.ts';
 import { outbox } from '../../../test/harness/stored.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { applicationWords } from '../applications/messages.ts';
@@ -69,7 +70,16 @@ async function play(
   else {
     const spent = decimalEuros(move === 'end' ? 1_500_000n + cents : 3_000_000n);
     await step(fileReport, { kind: move === 'end' ? 'final' : 'tranche', spent });
-    await step(reviewReport, { outcome: 'accepted', ...(move === 'claim' && { amount }) });
+    const reported = await stage.application(id);
+    if (move === 'end' && waitingReport(reported)) {
+      await step(reviewReport, { outcome: 'accepted' });
+      assert.ok(
+        waitingReport(await stage.application(id)),
+        'a final report needs the outcome that was shown',
+      );
+    }
+    const shown = waitingReport(reported) ? await shownOutcome(manager, reported) : '';
+    await step(reviewReport, { outcome: 'accepted', shown, ...(move === 'claim' && { amount }) });
   }
   const award = await stage.application(id);
   for (const { id: trancheId, balances } of tranchesNow(award).filter((one) => one.balances.payable > 0n))

@@ -76,7 +76,7 @@ export async function duesOfDraft(
 
 export interface DuesConfirmation {
   readonly lang: Lang;
-  /** The hash of the previewed memberships. A program need not send it. */
+  /** The hash of the previewed memberships. */
   readonly seen: string;
   /** A row that is ticked as a listed organisation may contradict its dues. This collects what is then asked. */
   readonly questions: Questions;
@@ -100,7 +100,7 @@ export async function confirmedDues(
   await lockMemberships(tx, ctx);
   const plan = await duesOfDraft({ ...ctx, db: tx }, draft, shown, 'fr');
   if (plan.isOpen) return refuse('DUES_QUESTION');
-  if (seen && planHash(plan) !== seen) return refuse('REGISTER_MOVED');
+  if (planHash(plan) !== seen) return refuse('REGISTER_MOVED');
   if (ticked === shown) return ok(plan);
   const withTicks = await duesOfDraft({ ...ctx, db: tx }, draft, ticked, lang, questions);
   return withTicks.isOpen ? refuse('DUES_OF_TICKED_ROW') : ok(withTicks);
