@@ -1,4 +1,4 @@
-import { counted } from '#kit/base/grammar.ts';
+import { counted, que } from '#kit/base/grammar.ts';
 
 export const historyWords = {
   lead: {
@@ -52,7 +52,7 @@ export const historyWords = {
   succeed: { fr: 'Enregistrer les successeurs', en: 'Save the successors' },
   remove: { fr: 'Retirer', en: 'Remove' },
   mayBeSame: {
-    fr: (names: string) => `Peut-être le même territoire que ${names}.`,
+    fr: (names: string) => `Peut-être le même territoire ${que(names)}.`,
     en: (names: string) => `This may be the same territory as ${names}.`,
   },
   mayBeSucceeded: {

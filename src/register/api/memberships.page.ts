@@ -11,6 +11,9 @@ import { registerPermissions } from '../core/permissions.ts';
 import { changeMemberships, lockMemberships, saveMembership } from '../memberships/actions.ts';
 import { memberFields } from '../memberships/fields.rules.ts';
 import { refusals as membershipRefusals } from '../memberships/forms.page.tsx';
+import { savePayment } from '../memberships/payments/actions.ts';
+import { refundFields } from '../memberships/payments/fields.rules.ts';
+import { paymentRefusals } from '../memberships/payments/messages.ts';
 import { findMembership, readMemberships } from '../memberships/queries.ts';
 import { hasExactName, MemberIndex, type Membership } from '../memberships/rules.ts';
 import {
@@ -24,6 +27,7 @@ import { membershipWords } from './messages.ts';
 import { territoryOfRow } from './owners.queries.ts';
 
 const api = apiFields(memberFields, 'team');
+const refundApi = apiFields(refundFields, 'team');
 const membershipRecord = z.object({
   id: z.uuid(),
   territory: z.string(),
@@ -33,6 +37,12 @@ const membershipRecord = z.object({
 const membershipPatch = z.strictObject({
   actorId: actorReference.nullable().optional(),
   ...api.patch,
+  refund: z
+    .strictObject(refundApi.patch)
+    .optional()
+    .describe(
+      'Records a refund, with its positive `cents` and its `paidOn`. The membership’s page corrects it',
+    ),
   notify: z
     .boolean()
     .optional()
@@ -47,10 +57,22 @@ function recordOf(row: Membership, territory: Scope): MembershipRecord {
 
 const fieldNames = { ...api.names, ALREADY_MEMBER: 'year' };
 
+async function saveRefund(
+  { ctx, lang }: ApiRequest,
+  membershipId: string,
+  { refund, notify }: MembershipInput,
+): Promise<Written> {
+  const saved = { membershipId, id: null, isNewRefund: true, isConfirmed: false, notify };
+  const done = await savePayment(ctx, saved, refundApi.changesOf(refund ?? {}), crypto.randomUUID());
+  if (done.ok) return ok(membershipId);
+  const faults = faultsFrom(done.refusals, { ...membershipRefusals, ...paymentRefusals }, lang);
+  return refuse(...faults.map((fault) => ({ ...fault, field: 'refund' })));
+}
+
 async function save(
   request: ApiRequest,
   current: MembershipRecord | null,
-  { notify, ...input }: MembershipInput,
+  { notify, refund, ...input }: MembershipInput,
 ): Promise<Written> {
   const { ctx, lang } = request;
   const profile = await referredActor(request, input.actorId ?? undefined);
@@ -65,9 +87,8 @@ async function save(
     changes,
     crypto.randomUUID(),
   );
-  return done.ok
-    ? ok(done.value.id)
-    : refuse(...faultsFrom(done.refusals, membershipRefusals, lang, fieldNames));
+  if (!done.ok) return refuse(...faultsFrom(done.refusals, membershipRefusals, lang, fieldNames));
+  return refund ? saveRefund(request, done.value.id, { refund, notify }) : ok(done.value.id);
 }
 
 /**

@@ -18,9 +18,11 @@ import { memberRefusals, memberWords } from './messages.ts';
 import { standingText } from './offer.rules.ts';
 import { hasAmountDue } from './payment-request.rules.ts';
 import { undoPaymentChange } from './payments/actions.ts';
-import { duesHint } from './payments/lines.rules.ts';
-import { receiptWords } from './payments/messages.ts';
+import type { DuesPayment } from './payments/balance.rules.ts';
+import { duesHint, lineText } from './payments/lines.rules.ts';
+import { paymentWords, receiptWords } from './payments/messages.ts';
 import { askedMembership } from './payments/page.tsx';
+import { changedPayments } from './payments/queries.ts';
 import { Payments, Receipts } from './payments/tables.page.tsx';
 import { countChanged, membershipYears, publicYear } from './queries.ts';
 import { duesDownload, numberedReceipt } from './receipt.page.ts';
@@ -74,14 +76,17 @@ interface MembershipPage {
   readonly receipts: readonly Receipt[];
   /** The change to a payment that was just made, while it can be undone. */
   readonly changeId: string | null;
+  readonly changed: readonly DuesPayment[];
 }
 
 async function loadPage(visit: Visit): Promise<MembershipPage> {
   const { ctx, params, url } = visit;
-  if (params['id'] === undefined) return { row: null, year: askedYear(visit), receipts: [], changeId: null };
+  if (params['id'] === undefined)
+    return { row: null, year: askedYear(visit), receipts: [], changeId: null, changed: [] };
   const [row, asked] = [await askedMembership(visit), url.searchParams.get('modification')];
   const changeId = asked && (await countChanged(ctx, asked)).saved > 0 ? asked : null;
-  return { row, year: row.year, receipts: await readReceipts(ctx.db, [row]), changeId };
+  const changed = changeId ? await changedPayments(ctx.db, row.payments, changeId) : [];
+  return { row, year: row.year, receipts: await readReceipts(ctx.db, [row]), changeId, changed };
 }
 
 function Documents({
@@ -126,18 +131,21 @@ export const membershipForm: ActScreens = fieldScreens({
       duesCents: duesHint(row, visit.lang),
     }),
   load: loadPage,
-  page: (visit, { row, year, receipts, changeId }) => {
+  page: (visit, { row, year, receipts, changeId, changed }) => {
     const { lang } = visit;
     const w = inLang(memberWords, lang);
     const shared = { crumbs: [{ path: yearPath(year), label: w.title }], saved: row, button: w.save };
     if (!row) return { ...shared, title: w.add, values: { year } };
     const undo = changeId && <undoForm.Form visit={visit} thing={{ ...row, changeId }} />;
+    const said = changed.map((one) =>
+      paymentWords[one.isRemoved ? 'deleted' : 'saved'][lang](lineText(one, lang)),
+    );
     return {
       ...shared,
       kicker: w.membership(year),
       title: memberName(row, lang),
       lead: standingText(row, lang),
-      notice: undo ? { kind: 'success', text: w.done, children: undo } : null,
+      notice: undo ? { kind: 'success', text: said.join(' ') || w.done, children: undo } : null,
       before: (
         <>
           <Payments visit={visit} row={row} />

@@ -39,7 +39,8 @@ function changePayments(
     membershipId,
     event,
     once,
-  }: { readonly membershipId: string; readonly event: string; readonly once: string },
+    notify = true,
+  }: Pick<SavedPayment, 'membershipId' | 'notify'> & { readonly event: string; readonly once: string },
   changed: (row: Membership) => Result<Membership, Fault>,
 ): Done<string, Fault> {
   return change<string, Fault>(ctx, event, once, async (tx, all) => {
@@ -51,7 +52,7 @@ function changePayments(
     const changeId = newId(ctx.now());
     await keepImportedTerms(tx, [row.id]);
     await storeMemberships(tx, ctx, [after.value], changeId);
-    await noteOutdatedReceipts(tx, ctx, row.id);
+    if (notify) await noteOutdatedReceipts(tx, ctx, row.id);
     return ok(changeId);
   });
 }
@@ -64,16 +65,18 @@ interface SavedPayment {
   readonly isNewRefund: boolean;
   /** The person has confirmed a total that is far above the dues. */
   readonly isConfirmed: boolean;
+  /** False: the member is not mailed a new receipt. */
+  readonly notify?: boolean | undefined;
 }
 
 /** Records a payment or a refund or, with its id, corrects it. */
 export function savePayment(
   ctx: Ctx,
-  { membershipId, id, isNewRefund, isConfirmed }: SavedPayment,
+  { membershipId, id, isNewRefund, isConfirmed, notify }: SavedPayment,
   changes: Changes<PaymentValues>,
   once: string,
 ): Done<string, Fault> {
-  return changePayments(ctx, { membershipId, event: 'membership.payment_saved', once }, (row) => {
+  return changePayments(ctx, { membershipId, event: 'membership.payment_saved', once, notify }, (row) => {
     const before = id === null ? null : found(countedPayments(row).find((one) => one.id === id));
     const [refunds, shown] = [before ? isRefund(before) : isNewRefund, before && typedPayment(before)];
     const read = applyChanges(refunds ? refundFields : paymentFields, shown, changes, ({ cents }) =>

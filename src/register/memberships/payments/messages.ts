@@ -17,6 +17,8 @@ export const paymentWords = {
   unknown: { fr: 'Montant non connu', en: 'Amount not known' },
   removed: { fr: 'Paiements supprimés', en: 'Deleted payments' },
   restore: { fr: 'Rétablir', en: 'Restore' },
+  saved: { fr: (line: string) => `Enregistré : ${line}.`, en: (line: string) => `Recorded: ${line}.` },
+  deleted: { fr: (line: string) => `Supprimé : ${line}.`, en: (line: string) => `Deleted: ${line}.` },
   isRight: { fr: 'Ce montant est exact', en: 'This amount is correct' },
   follows: {
     fr: 'Ce paiement a été enregistré en marquant la cotisation comme payée. Tant que vous ne changez pas son montant ici, corriger la cotisation le corrige aussi.',

@@ -90,7 +90,7 @@ function removalForm(isRemoved: boolean): DeclaredForm<OnPayment> {
 }
 
 const deleteForm = removalForm(true);
-const restoreForm = removalForm(false);
+export const restoreForm = removalForm(false);
 
 function titleOf({ payment, refunds }: AskedPayment, lang: Lang): string {
   const w = inLang(paymentWords, lang);

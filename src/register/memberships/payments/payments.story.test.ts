@@ -49,9 +49,11 @@ onPeople('each payment is listed, and can be added, corrected and removed', asyn
   const { id } = await storedRow(world, 'register.dues_payment', { cents: 25_000 });
   await saveForm(team, `${page}/paiements/${id}`, { cents: '25' });
   assert.equal(await standing(), 12_500);
-  await team.send((await team.get(`${page}/paiements/${id}`)).form(paymentWords.remove));
+  const removed = await team.send((await team.get(`${page}/paiements/${id}`)).form(paymentWords.remove));
+  assert.match(removed.text, /Supprimé\s: Paiement de 25\s€/);
   assert.equal(await standing(), 10_000);
-  await team.send((await team.follow(await team.get(page), paymentWords.restore)).form(paymentWords.restore));
+  const restored = await team.send((await team.get(page)).form(paymentWords.restore));
+  assert.match(restored.text, /Enregistré\s: Paiement de 25\s€ le 2\snovembre\s2026/);
   assert.equal(await standing(), 12_500);
   await team.send((await saveForm(team, `${page}/paiements/${id}`, { cents: '30' })).form(memberWords.undo));
   assert.equal(await standing(), 12_500);
@@ -115,4 +117,28 @@ onPeople('an erasure removes the payer’s name from every copy of a reference',
     [await received(), (await storedRows(world, 'register.dues_payment')).length],
     [30_000n, 2],
   );
+});
+
+onPeople('a program records a refund, once, and never above the payments', async (world) => {
+  const { team, api, id, page, received } = await partlyPaid(world);
+  const refund = { cents: 4000, paidOn: '2026-11-10', paymentMethod: 'Virement' };
+  for (const wrong of [
+    { cents: 10_001 },
+    { cents: 0 },
+    { cents: -4000 },
+    { paidOn: '2099-01-01' },
+    { paidOn: null },
+    { paidOn: undefined },
+  ]) {
+    const refused = await api.send('PATCH', `/memberships/${id}`, {
+      category: 'Or',
+      refund: { ...refund, ...wrong },
+    });
+    assert.equal(refused.status, 422, JSON.stringify(wrong));
+  }
+  const saved = await api.done('PATCH', `/memberships/${id}`, { refund });
+  assert.partialDeepStrictEqual(saved, { partPaidCents: 6000, category: null });
+  await api.done('PATCH', `/memberships/${id}`, saved);
+  assert.equal(await received(), 6000n);
+  (await team.get(page)).shows('40 € (remboursement)', 'Virement');
 });

@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { Cents } from '#kit/base/money.ts';
+import type { ReadDb } from '#kit/db/database.ts';
 import type { DuesPayment } from './balance.rules.ts';
 
 type Stored = Omit<DuesPayment, 'cents' | 'totalCents' | 'imported'> & {
@@ -14,6 +15,16 @@ export const paymentsOfRow: RawBuilder<string | null> =
     'cents', p.cents::text, 'paidOn', p.paid_on, 'paymentMethod', p.method, 'paymentReference', p.reference, 'isBalance', p.is_balance,
     'isRemoved', p.is_removed, 'imported', p.imported, 'totalCents', p.total_cents::text) order by p.rank)::text
   from register.dues_payment as p where p.membership_id = m.id)`;
+
+export async function changedPayments(
+  db: ReadDb,
+  payments: readonly DuesPayment[],
+  changeId: string,
+): Promise<DuesPayment[]> {
+  const { rows } = await sql<{ id: string }>`select id from register.dues_payment
+    where id = any(${payments.map((one) => one.id)}::uuid[]) and change_id = ${changeId}`.execute(db);
+  return payments.filter((one) => rows.some(({ id }) => id === one.id));
+}
 
 function centsIn(text: string | null): Cents | null {
   return text === null ? null : BigInt(text);

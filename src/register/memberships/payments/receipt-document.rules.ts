@@ -1,4 +1,5 @@
 // The text of a receipt. It is in French, as the accounts in which it is filed are (code de commerce, L123-22).
+import { que } from '#kit/base/grammar.ts';
 import { type Cents, formatAmount } from '#kit/base/money.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -24,7 +25,7 @@ function statement({ name, territory }: ListedCompany, row: Membership): string 
   const surplus = surplusOf(row);
   if (!earnsReceipt(row))
     return `${territory.name} annule les reçus désignés ci-dessous, établis pour la cotisation ${year} de l’adhérent ${name}. Ce document n’atteste aucun paiement.`;
-  const start = `${territory.name} atteste que ${name}`;
+  const start = `${territory.name} atteste ${que(name)}`;
   if (!paid) return `${start} a versé ${euros(receivedCents)} sur sa cotisation ${year}.`;
   const settled = `${start} a réglé sa cotisation ${year}, d’un montant de ${euros(duesCents ?? receivedCents)}.`;
   return surplus

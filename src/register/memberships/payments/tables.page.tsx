@@ -12,7 +12,7 @@ import { type Membership, membersPath } from '../rules.ts';
 import { countedPayments, type DuesPayment, isRefund } from './balance.rules.ts';
 import { byDay, lineText } from './lines.rules.ts';
 import { paymentWords, receiptWords } from './messages.ts';
-import { paymentPath, refundPath } from './page.tsx';
+import { paymentPath, refundPath, restoreForm } from './page.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -77,8 +77,9 @@ export function Payments({ visit, row }: Props): VNode {
           <summary>{`${w.removed} (${removed.length})`}</summary>
           <ul>
             {removed.map((one) => (
-              <li key={one.id}>
-                {lineText(one, lang)} · {link(one, w.restore)}
+              <li key={one.id} class="row">
+                {lineText(one, lang)}
+                <restoreForm.Form visit={visit} thing={{ row, payment: one }} about={lineText(one, lang)} />
               </li>
             ))}
           </ul>
@@ -105,9 +106,10 @@ export function Receipts({ visit, row, receipts }: Props & { readonly receipts: 
       columns={[
         {
           head: w.receipt,
-          cell: ({ number }) => (
-            <a href={href(`${membersPath}/${row.id}/recu?numero=${number}`)} download>
-              {w.number(number)}
+          cell: (one) => (
+            <a href={href(`${membersPath}/${row.id}/recu?numero=${one.number}`)} download>
+              {w.number(one.number)}
+              {one !== current && ` (${w.outdated.toLowerCase()})`}
             </a>
           ),
         },
