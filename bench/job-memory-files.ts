@@ -41,7 +41,7 @@ export function boundariesFile(share: number, bytes: number): BoundariesFile {
   };
 }
 
-/** Paid awards. A list has at most 1,000, so a column that is not imported brings it to its size. */
+/** Paid awards. A column that is not imported brings the list to its size. */
 export function awardsFile(count: number, bytes: number): string {
   const remark = 'Dossier complet, vu en commission. '.repeat(Math.floor((bytes / count - 100) / 35));
   const rows = Array.from({ length: count }, (_one, rank) => [

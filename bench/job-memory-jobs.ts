@@ -6,7 +6,7 @@ import { unzipSync } from 'fflate';
 import { parquetMetadata } from 'hyparquet';
 import { rehearsalIbans, rehearsalSirets } from '#funding/example/example.ts';
 import { pastWords } from '#funding/past/messages.ts';
-import { choiceWords, storedImportWords, uploadWords } from '#kit/imports/messages.ts';
+import { choiceWords, previewWords, storedImportWords, uploadWords } from '#kit/imports/messages.ts';
 import { settingsWords } from '#register/core/settings.messages.ts';
 import { downloadWords } from '#register/download/messages.ts';
 import { factImportWords } from '#register/imports/facts.messages.ts';
@@ -24,7 +24,7 @@ import { imageJob, pageJobs, reportJob, selectionJob, visitorJobs } from './job-
 import type { MeasuredJob } from './job-memory-site.ts';
 
 /** From docs/FORMATS.md. */
-const limits = { companies: 100_000, facts: 50_000, boundaryBytes: 30e6, awards: 1_000, awardBytes: 2e6 };
+const limits = { companies: 100_000, facts: 50_000, boundaryBytes: 30e6, awards: 20_000, awardBytes: 10e6 };
 
 /** The jobs with these names, or with names that start so, and those that they need. */
 export function chosenJobs(share: number, names?: readonly string[]): MeasuredJob[] {
@@ -284,8 +284,8 @@ async function openEnvelope(lead: Visitor): Promise<void> {
   const opened = await fills(lead, path, {
     nameFr: 'Fonds',
     axis: 'other',
-    amount: '9000000',
-    credits: '9000000',
+    amount: '400000000',
+    credits: '400000000',
     day: '2020-01-01',
     act: 'A',
     funder: 'Bench',
@@ -299,6 +299,11 @@ async function openEnvelope(lead: Visitor): Promise<void> {
 function awardJobs(pages: Pages, share: number): MeasuredJob[] {
   const [count, bytes] = [Math.ceil(limits.awards * share), limits.awardBytes * share];
   const size = `${sized(count, 'awards')}, ${sized(bytes / 1e6, 'MB')}`;
+  const previewAwards = async (lead: Visitor): Promise<SeenPage> => {
+    const file = new File([awardsFile(count, bytes)], 'aides.csv');
+    const upload = await lead.navigate('/financements/enveloppes/fonds/imports');
+    return press(lead, await press(lead, upload, uploadWords.next, { file }), choiceWords.check);
+  };
   return [
     {
       name: 'awards-import',
@@ -306,16 +311,19 @@ function awardJobs(pages: Pages, share: number): MeasuredJob[] {
       needs: [],
       prepare: ({ lead }) => openEnvelope(lead),
       run: async ({ lead }) => {
-        const file = new File([awardsFile(count, bytes)], 'aides.csv');
-        const upload = await lead.navigate('/financements/enveloppes/fonds/imports');
-        const preview = await press(
-          lead,
-          await press(lead, upload, uploadWords.next, { file }),
-          choiceWords.check,
-        );
+        const preview = await previewAwards(lead);
         const done = await press(lead, preview, filled(pastWords.apply, count));
         pages.set('awards', done);
         return () => void done.shows(filled(storedImportWords.done, count));
+      },
+    },
+    {
+      name: 'awards-again',
+      size,
+      needs: ['awards-import'],
+      run: async ({ lead }) => {
+        const preview = await previewAwards(lead);
+        return () => void preview.shows(previewWords.nothing);
       },
     },
     {

@@ -144,8 +144,11 @@ export interface Signed extends Signature {
   readonly event: JournalEvent;
 }
 
+/** An act with more entries, such as a long import, sends them in several statements, to bound its memory. */
+const entriesByStatement = 2000;
+
 /**
- * Chains these entries in their order, in one statement that also notifies the other processes, and answers their topics.
+ * Chains these entries in their order, in a statement that also notifies the other processes, and answers their topics.
  * If the transaction wrote sealed rows, the last entry also gets their hash, in `data.seals`. Where there is no entry, or its
  * data is no object, one more is added for that, with `signature` withheld.
  */
@@ -167,7 +170,12 @@ export async function append(
     ...carrier.event,
     data: Object.assign({}, carrier.event.data, { seals: crypto.randomUUID() }),
   };
-  const entries = chained.map(({ author, at, event }) => signedEntry(author, at, event));
+  const entryOf = ({ author, at, event }: Signed) => signedEntry(author, at, event);
+  while (chained.length > entriesByStatement) {
+    const some = chained.splice(0, entriesByStatement).map(entryOf);
+    await sql`select journal.append_many(${JSON.stringify(some)}::jsonb)`.execute(tx);
+  }
+  const entries = chained.map(entryOf);
   const topics = new Set(signed.map(({ event }) => event.topic ?? event.subject));
   await sql`${prepared} select ${live.notify?.([...topics]) ?? sql`null`}, journal.append_sealed(${JSON.stringify(entries)}::jsonb,
     ${JSON.stringify(signedEntry(carrier.author, carrier.at, sealed))}::jsonb, ${entries.length - Number(canCarry)})`.execute(

@@ -106,6 +106,9 @@ const usualColumns =
   exists (select from funding.amendment ${its} offset 0) or exists (select from funding.recovery ${its} offset 0)
     or exists (select from funding.refusal_withdrawal ${its} offset 0) as "isPartial"`);
 
+/** The answer for more applications would take several times their memory. */
+const sequelsByStatement = 1000;
+
 /** All that followed the filing of these applications. Each is read in one statement, so at one instant. */
 export async function readSequels(
   ctx: Pick<Ctx, 'db'>,
@@ -115,10 +118,13 @@ export async function readSequels(
     const statement = sql<SequelRow>`${prepared} select asked, ${selected} from unnest(${idArray(wanted)}) as asked`;
     return wanted.length === 0 ? [] : (await statement.execute(ctx.db)).rows;
   };
-  const usual = await read(usualColumns, ids);
-  const partial = usual.filter((row) => row.isPartial).map((row) => row.asked);
-  const rows = [...usual.filter((row) => !row.isPartial), ...(await read(allColumns, partial))];
-  const sequels = new Map(rows.map(({ asked, isPartial: _, ...sequel }) => [asked, revived(sequel)]));
+  const sequels = new Map<string, Sequel>();
+  for (let from = 0; from < ids.length; from += sequelsByStatement) {
+    const usual = await read(usualColumns, ids.slice(from, from + sequelsByStatement));
+    const partial = usual.filter((row) => row.isPartial).map((row) => row.asked);
+    const rows = [...usual.filter((row) => !row.isPartial), ...(await read(allColumns, partial))];
+    for (const { asked, isPartial: _, ...sequel } of rows) sequels.set(asked, revived(sequel));
+  }
   return (id) => present(sequels.get(id), 'its sequel was asked for');
 }
 

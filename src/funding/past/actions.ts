@@ -311,7 +311,7 @@ async function insertAwards(
     registration: one.registration,
     territory: one.territory || storedWords.territory,
     title: one.purpose,
-    description: one.purpose,
+    description: one.description ?? one.purpose,
     track: 0,
     instrument: one.instrument,
     // The columns are required. Pages and exports leave them out for an imported award.

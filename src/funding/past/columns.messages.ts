@@ -73,7 +73,7 @@ const traits: Partial<Record<FieldName, Partial<TargetField>>> = {
   siret: { holds: 'siren' },
   amount: { type: 'amount' },
   privateMoney: { type: 'amount' },
-  day: { type: 'date' },
+  day: { type: 'date', mayLackColumn: true },
   paid: { type: 'amount', expectsTotal: () => true, decides: true, repeats: true },
   paidOn: { type: 'date', decides: true, repeats: true },
   isPaid: {

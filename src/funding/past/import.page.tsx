@@ -12,6 +12,7 @@ import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { StoredImportSpec } from '#kit/imports/stored-routes.tsx';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { paged } from '#kit/ui/paged.tsx';
 import { listOrganisations } from '#people/public.ts';
 import { ApplicationTable } from '../applications/list.component.tsx';
 import { applicationWords } from '../applications/messages.ts';
@@ -30,7 +31,8 @@ import { applyImport, type ImportEvent, undoImport, writeImport } from './action
 import { awardsTarget } from './columns.messages.ts';
 import { pastWords, undoRefusals } from './messages.ts';
 import { planAwards } from './plan.actions.ts';
-import { type ImportSource, type Move, type PlannedAward, storedWords, sumOf } from './rules.ts';
+import { namesTerritory } from './queries.ts';
+import { type ImportSource, type Move, type PlannedAward, sumOf } from './rules.ts';
 
 const yearlyField = ask.day(applicationWords.yearlyReportOn, { hint: pastWords.yearlyHint }).optional();
 
@@ -70,16 +72,15 @@ export const awardsImport: StoredImportSpec<Envelope, ImportSource, PlannedAward
   plan: (hand, { place, stored }, file) => planAwards(hand, place, file, stored.source),
   preview,
   added: async (visit, { added, state }) => {
-    const awards = await applicationsById(visit.ctx, added);
+    const [id, label] = ['aides', pastWords.awards[visit.lang]];
+    const { rows, links } = paged(visit, added, { label, parameter: id, anchor: id, size: 25 });
+    const read = await applicationsById(visit.ctx, rows);
+    const awards = read.toSorted((a, b) => rows.indexOf(a.id) - rows.indexOf(b.id));
     return (
       <>
-        {state === 'applied' && (await territoriesStep(visit, awards))}
-        <ApplicationTable
-          visit={visit}
-          id="aides"
-          caption={pastWords.awards[visit.lang]}
-          applications={awards}
-        />
+        {state === 'applied' && (await territoriesStep(visit, added, awards[0]))}
+        <ApplicationTable visit={visit} id={id} caption={label} applications={awards} />
+        {links}
       </>
     );
   },
@@ -90,17 +91,20 @@ export const awardsImport: StoredImportSpec<Envelope, ImportSource, PlannedAward
 };
 
 /** Only the programme's office confirms the territory of an award. */
-async function territoriesStep(visit: Visit, awards: readonly Application[]): Promise<VNode | null> {
+async function territoriesStep(
+  visit: Visit,
+  ids: readonly string[],
+  first?: Application,
+): Promise<VNode | null> {
   const { ctx, lang, viewer } = visit;
   const path = '/reseau/aides';
-  const placed = awards.find((one) => one.territory !== storedWords.territory);
-  if (!placed || !isOffered(ctx, { path })) return null;
+  if (!first || !isOffered(ctx, { path }) || !(await namesTerritory(ctx, ids))) return null;
   if (!(await listOrganisations(ctx)).some((one) => one.kind === 'programme_office')) return null;
   return (
     <p>
       {pastWords.territoriesNext[lang]}{' '}
       {eachMandate(viewer).some((one) => one.acting?.role === 'programme_office') && (
-        <a href={visit.href(inBooks(path, placed.call.envelope.standing))}>
+        <a href={visit.href(inBooks(path, first.call.envelope.standing))}>
           {pastWords.checkTerritories[lang]}
         </a>
       )}

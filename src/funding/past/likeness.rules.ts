@@ -81,9 +81,9 @@ export function knownAward(award: Award): KnownAward {
     for (const { account, cents } of linesOf(entry))
       if (account === 'outstanding') addMovement(room.outstanding, entry.day, cents);
   return {
-    ...{ beneficiary, siret, country, registration, territory, instrument },
     line: 0,
     key: '',
+    ...{ beneficiary, siret, country, registration, territory, instrument },
     purpose: award.title,
     reference: decision.act === storedWords.act ? '' : decision.act,
     isDeMinimis: award.deMinimisCents !== null,
@@ -107,14 +107,28 @@ export const comparedMax = 30;
  */
 export class ByBeneficiary<Item extends Named> {
   readonly #items = new Map<string, Item[]>();
+  readonly #traitsOf: (item: Item) => readonly string[];
 
-  add(item: Item, traits: readonly string[] = []): void {
-    const keys = [sirenOf(item) ?? [], namesOf(item)].flat();
-    for (const key of keys.flatMap((own) => [own, ...traits.map((trait) => `${own}\n${trait}`)])) {
-      const items = this.#items.get(key) ?? [];
-      items.push(item);
-      this.#items.set(key, items);
+  constructor(traits: (item: Item) => readonly string[] = () => []) {
+    this.#traitsOf = traits;
+  }
+
+  add(item: Item): void {
+    for (const key of [sirenOf(item) ?? [], namesOf(item)].flat()) {
+      const all = this.#put(key, item);
+      // Most beneficiaries have few awards, whose traits would only take memory.
+      if (all.length <= comparedMax) continue;
+      for (const one of all.length === comparedMax + 1 ? all : [item])
+        for (const trait of this.#traitsOf(one)) this.#put(`${key}\n${trait}`, one);
     }
+  }
+
+  #put(key: string, item: Item): readonly Item[] {
+    const known = this.#items.get(key);
+    known?.push(item);
+    const items = known ?? [item];
+    this.#items.set(key, items);
+    return items;
   }
 
   #under(key: string, traits: readonly string[] | undefined): Item[] {

@@ -169,8 +169,8 @@ export const rowFaults = {
   NO_BENEFICIARY: { fr: 'Le bénéficiaire manque.', en: 'The beneficiary is missing.' },
   NO_PURPOSE: { fr: 'L’objet manque.', en: 'The purpose is missing.' },
   TOO_LONG: {
-    fr: 'Une cellule est trop longue. La limite est de 256 caractères pour l’objet et de 140 pour les autres colonnes.',
-    en: 'A cell is too long. The limit is 256 characters for the purpose and 140 for other columns.',
+    fr: 'Une cellule est trop longue. La limite est de 5 000 caractères pour l’objet, de 256 pour les partenaires et de 140 pour les autres colonnes.',
+    en: 'A cell is too long. The limit is 5,000 characters for the purpose, 256 for the partners and 140 for other columns.',
   },
   SIRET_INVALID: {
     fr: 'Le SIRET n’est pas valide. Saisissez ses 14 chiffres ou les 9 du SIREN, ou laissez la cellule vide.',

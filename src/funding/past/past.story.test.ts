@@ -87,7 +87,8 @@ onEmpty('past awards are imported once, undone, imported again, and their balanc
     const page = await manager.get(
       (await manager.raw(path, { method: 'POST', body })).headers.get('location') ?? '',
     );
-    return manager.submit(page, page.root.querySelector('main form[method="post"] button')?.text ?? '');
+    const form = page.form(page.root.querySelector('main form[method="post"] button')?.text ?? '');
+    return manager.send(form, { 'blank-day': 'skip' });
   };
   const totals = async () => {
     const { committed, paid } = totalsOfAwards(await readAwards(world.ctx));

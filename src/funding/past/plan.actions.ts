@@ -22,7 +22,7 @@ export async function planAwards(
   const read = followUp ? withTerms(stated, file) : stated;
   const rows = [...read.values()].filter((row) => typeof row !== 'string');
   const awards = await readAwards(ctx, (call) => call.envelope.standing === envelope.standing);
-  const applications = await applicationsOfUnits(ctx, rows.map(legalUnitOf));
+  const applications = await applicationsOfUnits(ctx, rows.map(legalUnitOf), undefined, awards);
   const own = [...awards, ...applications].filter(
     (one) => one.call.envelope.standing === envelope.standing && isInterested(hand, one),
   );

@@ -87,7 +87,7 @@ interface Asked {
 class Planner {
   readonly #file: ImportFile;
   readonly #books: Books;
-  readonly #known = new ByBeneficiary<KnownAward>();
+  readonly #known = new ByBeneficiary<KnownAward>(traitsOf);
   readonly #byId = new Map<string, KnownAward>();
   readonly #earlier: Map<string, EarlierImport[]>;
   readonly #added: KnownAward[] = [];
@@ -110,7 +110,7 @@ class Planner {
       if (!award.entries.some((one) => one.kind === 'commitment' && !one.reverses && !one.reversedBy))
         continue;
       const known = knownAward(award);
-      this.#known.add(known, traitsOf(known));
+      this.#known.add(known);
       this.#byId.set(award.id, known);
     }
   }
@@ -188,9 +188,10 @@ class Planner {
   #named(rows: readonly AwardRow[]): AwardRow[] {
     const named = (one: AwardRow | KnownAward) => ({ name: one.beneficiary, siren: sirenOf(one) });
     const settle = nameSettler(this.#file.ask, [...this.#byId.values()].map(named));
-    return rows.map((row) =>
-      this.#candidates(row).length > 0 ? row : { ...row, beneficiary: settle(named(row)) },
-    );
+    return rows.map((row) => {
+      const beneficiary = this.#candidates(row).length > 0 ? row.beneficiary : settle(named(row));
+      return beneficiary === row.beneficiary ? row : { ...row, beneficiary };
+    });
   }
 
   /** A row without a SIREN gets that of the only beneficiary of its name, in the books or in the file. */
@@ -208,7 +209,8 @@ class Planner {
       const units = new Set(registered.map(legalUnitOf));
       if (units.size > 1) return row;
       const { siret, country, registration } = registered[0] ?? namesakes[0] ?? row;
-      return { ...row, siret, country, registration };
+      const isKept = siret === row.siret && country === row.country && registration === row.registration;
+      return isKept ? row : { ...row, siret, country, registration };
     });
   }
 
@@ -392,22 +394,22 @@ class Planner {
       this.#skip(row.cells, 'LEFT_OUT');
       return;
     }
-    const { cells: _, payments: __, notMade: ___, cents, ...award } = row;
+    const { cells: _, payments: __, notMade: ___, instrument: ____, cents, ...award } = row;
     const room = { committed: new Map(), outstanding: new Map() };
     const known: KnownAward = {
-      ...award,
       instrument,
       recorded: null,
       steps: [],
       room,
       rows: [row],
       moves: [],
+      ...award,
     };
     const paid = this.#payments(row, row.day);
     const moves =
       typeof paid === 'string' ? paid : [{ kind: 'commitment', cents, day: row.day } as const, ...paid];
     if (!this.#book(row, known, moves)) return;
-    this.#known.add(known, traitsOf(known));
+    this.#known.add(known);
     this.#added.push(known);
   }
 

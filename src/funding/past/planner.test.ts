@@ -299,7 +299,7 @@ test('a column of amounts is not offered as the date, nor a column of dates as t
     review.questions.asked.map(({ name, options }) => [name, ...options.map((one) => one.value)]),
     [
       ['column-of-amount', '2'],
-      ['column-of-day', '3'],
+      ['column-of-day', '3', 'ignored'],
     ],
   );
 });
@@ -508,4 +508,46 @@ test('entries are posted by whole awards, and what frees money goes before what 
       ['aa', 'b', 'cc'],
     ],
   );
+});
+
+test('the rows without a name or a date, or partly in kind, come in after one question each', async () => {
+  const file = list(
+    ';Nature;SIRET',
+    'Alpha;Essai;5000;;en numéraire;',
+    'Bêta;Four;7000;NC;en numéraire;',
+    ';Fête;100;14/03/2024;en numéraire;',
+    ';Fête;200;14/03/2024;en numéraire;',
+    ';Salon;300;14/03/2024;en numéraire;00000010900017',
+    'Gamma;Salle;900;14/03/2024;"en numéraire;en nature";',
+    'Delta;Salle;800;14/03/2024;en nature;',
+  );
+  assert.deepEqual(await resultOf(file), ['? blank-day', '? blank-name', '? partly-in-kind']);
+  const all = { 'blank-day': 'day', 'blank-name': 'unnamed', 'partly-in-kind': 'cash' };
+  assert.deepEqual(await resultOf(file, all), ['? typed-day']);
+  assert.deepEqual(await resultOf(file, { ...all, 'typed-day': '31/12/2024' }), [
+    'Alpha +5000 2024-12-31',
+    'Bêta +7000 2024-12-31',
+    'Bénéficiaire +100 2024-03-14',
+    'Bénéficiaire +200 2024-03-14',
+    'SIREN +300 2024-03-14',
+    'Gamma +900 2024-03-14',
+  ]);
+  assert.deepEqual(
+    await resultOf(file, { 'blank-day': 'skip', 'blank-name': 'skip', 'partly-in-kind': 'skip' }),
+    [],
+  );
+  assert.deepEqual(await resultOf(list('', alpha, beta, ';;12000;')), both);
+  assert.deepEqual(
+    await resultOf(list(';Service', `${alpha};Sport`, ';;1200;;Culture'), { column: 'ignored' }),
+    ['? blank-name', '? blank-purpose'],
+  );
+  const typed = { 'column-of-day': 'ignored', 'blank-day': 'day', 'typed-day': '14/03/2024' };
+  assert.deepEqual(await resultOf('Bénéficiaire;Objet;Montant\nAlpha;Essai;5000', typed), [granted]);
+});
+
+test('a purpose that is too long for a title is kept whole as the description', async () => {
+  const purpose = 'Travaux de la salle des fêtes, '.repeat(10).trim();
+  const [award] = (await tried(list('', `Alpha;${purpose};5000;14/03/2024`))).items;
+  assert.deepEqual([award.purpose, award.description], [`${purpose.slice(0, 255)}…`, purpose]);
+  assert.deepEqual(await resultOf(list('', `Alpha;${purpose.repeat(20)};5000;14/03/2024`)), []);
 });

@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { EarlierImport, Room } from './rules.ts';
+import { among } from '#kit/db/parameters.ts';
+import { type EarlierImport, type Room, storedWords } from './rules.ts';
 
 type Db = Pick<Ctx, 'db'>;
 
@@ -20,4 +21,11 @@ export async function earlierImports({ db }: Db, keys: readonly string[]): Promi
   const { rows } = await sql<EarlierImport>`select key, version, application_id as "awardId"
     from funding.imported_award where key = any (${keys}::text[]) order by version`.execute(db);
   return rows;
+}
+
+/** Whether any of these awards came with a territory. */
+export async function namesTerritory({ db }: Db, ids: readonly string[]): Promise<boolean> {
+  const { rows } = await sql`select from funding.application
+    where ${among('id', ids)} and territory <> ${storedWords.territory} limit 1`.execute(db);
+  return rows.length > 0;
 }

@@ -69,6 +69,57 @@ export const rowQuestions = {
     isText: true,
     remembered: true,
   } as ImportQuestion,
+  name: {
+    name: 'blank-name',
+    label: {
+      fr: 'Des lignes n’ont pas de nom de bénéficiaire. Faut-il les importer ?',
+      en: 'Some rows have no beneficiary’s name. Should they be imported?',
+    },
+    options: optionsOf({
+      unnamed: {
+        fr: 'Oui, sous leur SIREN, ou comme « Bénéficiaire non communiqué »',
+        en: 'Yes, under their SIREN, or as « Bénéficiaire non communiqué » (not disclosed)',
+      },
+      skip: skipRows,
+    }),
+  } as ImportQuestion,
+  day: {
+    name: 'blank-day',
+    label: {
+      fr: 'Des aides n’ont aucune date. Faut-il les importer ?',
+      en: 'Some awards have no date. Should they be imported?',
+    },
+    options: optionsOf({
+      day: { fr: 'Oui, à une date à saisir', en: 'Yes, on a date that I type' },
+      skip: skipRows,
+    }),
+  } as ImportQuestion,
+  typedDay: {
+    name: 'typed-day',
+    label: {
+      fr: 'À quelle date enregistrer les aides qui n’en ont pas ?',
+      en: 'On which date should the awards that have none be recorded?',
+    },
+    options: [],
+    isDay: true,
+  } as ImportQuestion,
+  partlyInKind: {
+    name: 'partly-in-kind',
+    label: {
+      fr: 'Des aides sont à la fois en numéraire et en nature. Que donne leur montant ?',
+      en: 'Some awards are both in cash and in kind. What does their amount give?',
+    },
+    options: optionsOf({
+      cash: {
+        fr: 'La part en numéraire : les importer comme subventions',
+        en: 'The cash part: import them as grants',
+      },
+      skip: {
+        fr: 'Il comprend la part en nature : ne pas les importer',
+        en: 'It includes the part in kind: do not import them',
+      },
+    }),
+  } as ImportQuestion,
   twins: {
     name: 'twins',
     label: {

@@ -6,6 +6,7 @@ import { memoize } from '#kit/base/memoize.ts';
 import { sumCents } from '#kit/base/money.ts';
 import { parseSiren, parseSiret } from '#kit/base/siren.ts';
 import { plainWords, tidyValue } from '#kit/base/text.ts';
+import { saysNothing } from '#kit/base/unknown-words.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
 import { parseDate } from '#kit/dates/parse-date.ts';
 import { earliestDay, type PartialDate } from '#kit/dates/partial-date.ts';
@@ -25,6 +26,7 @@ import { rowQuestions } from './questions.messages.ts';
 import { type AwardRow, dayOf, type RowFault, type StatedPayment, storedWords } from './rules.ts';
 import { isUnnamed } from './unnamed.rules.ts';
 import {
+  namesCash,
   namesLoanTerm,
   namesRowId,
   otherCurrencyIn,
@@ -56,6 +58,23 @@ export function otherCurrencyOf(row: ImportRow): string | null {
   return unread.map(({ text, column }) => otherCurrencyIn(text, column.currency)).find(Boolean) ?? null;
 }
 
+/** Whether a row in kind is also in cash, and the person said that its amount is the cash part. */
+function givesCashPart(row: ImportRow, { ask }: ImportFile): boolean {
+  if (!namesCash(row.cell('instrument')) || !row.all('amount')[0]?.amount()) return false;
+  // While the question is open the row is read on, so that its other questions come on the same page.
+  return ask(rowQuestions.partlyInKind, row.cell('beneficiary')) !== 'skip';
+}
+
+/** Blank if the row is left out. One that has only amounts is taken for a total, and is not asked about. */
+function nameOfUnnamed(row: ImportRow, { ask }: ImportFile): string {
+  const { cell, line } = row;
+  const hasWords = row.texts.some((text) => /^\p{L}/u.test(text));
+  if (!row.all('amount')[0]?.amount() || !(hasWords || ['siret', 'day', 'reference'].some(cell))) return '';
+  if (ask(rowQuestions.name, `${line} (${cell('amount')})`) === 'skip') return '';
+  const siren = parseSiret(cell('siret'))?.slice(0, 9) ?? parseSiren(cell('siret'));
+  return siren ? `SIREN ${siren}` : storedWords.unnamed;
+}
+
 /** Why the row is no award in cash of these books, if it is not. The status in `paymentColumn` is not the request's. */
 function whyNoAward(
   row: ImportRow,
@@ -72,7 +91,7 @@ function whyNoAward(
   ];
   if (statuses.includes('refused')) return 'REFUSED';
   if (statuses.includes('pending')) return 'PENDING';
-  if (row.chosen('instrument') === 'in_kind') return 'IN_KIND';
+  if (row.chosen('instrument') === 'in_kind' && !givesCashPart(row, file)) return 'IN_KIND';
   if (otherCurrencyOf(row) !== null) return 'NOT_EUROS';
   const worded = ['status', 'instrument', 'currency', 'share', 'isPaid'].flatMap((field) => row.all(field));
   if (worded.some((cell) => cell.option() === undefined)) return 'LEFT_OUT';
@@ -91,23 +110,23 @@ function whyNoAward(
     : null;
 }
 
-/** An SCDL row may give no date but that of its payment, which is a day or a period. */
-function statedDate(row: ImportRow, { choices, ask }: ImportFile): PartialDate | null {
+/** An SCDL row may give no date but that of its payment, which is a day or a period. Undefined if the row has neither. */
+function statedDate(row: ImportRow, { choices, ask }: ImportFile): PartialDate | null | undefined {
   const [own] = row.all('day');
   const startOf = (text = ''): PartialDate | null => {
     const read = parseDate(periodStart(text), own?.column.dateOrder ?? own?.column.notation?.order);
     return read.ok ? read.value : null;
   };
-  if (own?.text) return own.date() || startOf(own.text);
+  if (own?.text && !saysNothing(own.text)) return own.date() || startOf(own.text);
   const period = choices.columns.find(({ heading }) =>
     /^dates? ?periode ?versement$/.test(plainWords(heading)),
   );
   const start = period && startOf(row.texts[period.index]);
-  if (!period || !start) return null;
+  if (!period || !start) return undefined;
   return ask(rowQuestions.paymentPeriod(period.heading), row.cell('beneficiary')) === 'use' ? start : null;
 }
 
-/** The day of an award. For a year or a month, the file's answer gives it, but never later than a payment or today. */
+/** The day of an award. For a year, a month or no date, the file's answer gives it, but never later than a payment. */
 function awardDay(
   row: ImportRow,
   payments: readonly StatedPayment[],
@@ -115,11 +134,17 @@ function awardDay(
   today: string,
 ): string | null {
   const date = statedDate(row, file);
+  const paidOn = payments.flatMap((one) => one.day ?? []);
+  if (date === undefined) {
+    const isTyped = file.ask(rowQuestions.day, row.cell('beneficiary')) === 'day';
+    const typed = isTyped && file.ask(rowQuestions.typedDay, row.cell('beneficiary'));
+    return typed ? dayOf([typed, ...paidOn].sort()[0]) : null;
+  }
   if (!date || date.length === 10) return dayOf(date);
   const answer = file.ask(rowQuestions.partialDay, row.cell('day'));
   const first = earliestDay(date);
   if (answer !== 'last') return answer === 'first' ? dayOf(first) : null;
-  const limits = [lastDay(date), today, ...payments.flatMap((one) => one.day ?? [])];
+  const limits = [lastDay(date), today, ...paidOn];
   return dayOf(first > today ? first : limits.filter((day) => day >= first).sort()[0]);
 }
 
@@ -150,17 +175,18 @@ function readRow(
   today: string,
 ): AwardRow | RowFault {
   const { cell, line } = row;
-  const beneficiary = cell('beneficiary');
   const reference = cell('reference') === storedWords.act ? '' : cell('reference');
   const territory = cell('territory');
   const state = paymentState(row, file);
   const notAward = whyNoAward(row, file, standing, state?.column);
   if (notAward || !state) return notAward ?? 'LEFT_OUT';
-  if (plainWords(beneficiary) === '') return 'NO_BENEFICIARY';
-  const purpose = cell('purpose').replace(rehearsalMark, '') || blankPurpose(row);
-  if (purpose === '') return 'NO_PURPOSE';
-  if ([beneficiary, reference, territory].some((one) => one.length > textMax) || purpose.length > 256)
+  const beneficiary = plainWords(cell('beneficiary')) ? cell('beneficiary') : nameOfUnnamed(row, file);
+  if (beneficiary === '') return 'NO_BENEFICIARY';
+  const whole = cell('purpose').replace(rehearsalMark, '') || blankPurpose(row);
+  if (whole === '') return 'NO_PURPOSE';
+  if ([beneficiary, reference, territory].some((one) => one.length > textMax) || whole.length > 5000)
     return 'TOO_LONG';
+  const purpose = whole.length > 256 ? `${whole.slice(0, 255).toWellFormed()}…` : whole;
   const identity = identityOf(cell('siret'), beneficiary, file);
   if (identity === null) return 'SIRET_INVALID';
   const paid = paymentsOf(row, state.isNotMade);
@@ -177,9 +203,17 @@ function readRow(
   const key = sha256(
     [standing, legalUnitOf(identity), day, cents, plainWords(reference || purpose)].join('\n'),
   );
-  const instrument = instruments.find((one) => one === row.chosen('instrument')) ?? null;
-  const texts = { beneficiary, purpose, reference, territory };
-  return { ...identity, ...texts, ...paid, cells: row, line, key, instrument, isDeMinimis, cents, day };
+  const chosen = row.chosen('instrument');
+  const instrument = chosen === 'in_kind' ? 'grant' : (instruments.find((one) => one === chosen) ?? null);
+  const texts = {
+    beneficiary,
+    purpose,
+    reference,
+    territory,
+    ...(purpose !== whole && { description: whole }),
+  };
+  // Node gives a shape of its own, a kilobyte, to each object that starts with a spread.
+  return { cells: row, line, key, instrument, isDeMinimis, cents, day, ...identity, ...texts, ...paid };
 }
 
 export type ReadRows = Map<ImportRow, AwardRow | RowFault>;

@@ -25,6 +25,8 @@ export interface PastAward extends Identity {
   readonly key: string;
   readonly beneficiary: string;
   readonly purpose: string;
+  /** The whole text, where `purpose` was cut to the length of a title. */
+  readonly description?: string;
   readonly reference: string;
   readonly territory: string;
   readonly instrument: Instrument;
@@ -54,6 +56,7 @@ export interface PlannedAward extends PastAward {
 export const storedWords = {
   act: 'Aide antérieure',
   territory: 'Non renseigné',
+  unnamed: 'Bénéficiaire non communiqué',
   noBankReference: 'Non renseignée (import)',
   paid: 'Versé avant l’import',
   undated: storedActs.undated,

@@ -49,9 +49,13 @@ const instrumentWords: Readonly<Record<Instrument, RegExp>> = {
 export function kindOf(text: string): Instrument | 'in_kind' | typeof unclear | undefined {
   const words = text.includes('?') ? '' : plainWords(text);
   if (text === '') return unclear;
-  // With cash too, the file does not say how much of the amount is cash.
+  // With cash too, the page asks what the amount gives.
   if (/\b(?:en nature|in kind)\b|^nature$/.test(words)) return 'in_kind';
   return instruments.find((one) => instrumentWords[one].test(words));
+}
+
+export function namesCash(text: string): boolean {
+  return /\b(?:numeraire|especes|cash|financiere?)\b/.test(plainWords(text));
 }
 
 const otherKindWords =

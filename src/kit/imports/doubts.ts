@@ -156,13 +156,17 @@ export function askMissingColumns(
     // A column of first names may be all that a list has for a name.
     const taken = columns.filter((one) => !isFree(one) && !target.required?.flat().includes(one.field ?? ''));
     const labels = names.flatMap((name) => fieldOf(target, { field: name })?.label ?? []);
+    const hint =
+      labels.length > 1 ? questionWords.missingColumnsHint(labels) : questionWords.missingColumnHint;
+    const options = [...columns.filter(isFree), ...(field.holds === 'name' ? taken : [])]
+      .filter((one) => mayHold(field, one.heading, rows?.filled(one.index) ?? []))
+      .map((one) => ({ value: String(one.index), label: { fr: columnName(one), en: columnName(one) } }));
     const answer = ask({
       name: `column-of-${field.name}`,
       label: questionWords.missingColumn(field.label),
-      hint: labels.length > 1 ? questionWords.missingColumnsHint(labels) : questionWords.missingColumnHint,
-      options: [...columns.filter(isFree), ...(field.holds === 'name' ? taken : [])]
-        .filter((one) => mayHold(field, one.heading, rows?.filled(one.index) ?? []))
-        .map((one) => ({ value: String(one.index), label: { fr: columnName(one), en: columnName(one) } })),
+      ...(field.mayLackColumn
+        ? { options: [...options, { value: ignored, label: questionWords.noOtherColumn }] }
+        : { options, hint }),
     });
     columns = columns.map((one) => (String(one.index) === answer ? { ...one, field: field.name } : one));
   }

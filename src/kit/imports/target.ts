@@ -78,6 +78,8 @@ export interface TargetField {
   readonly holds?: ValueKind;
   /** It changes money, a seat or a payment, so a column that is not read and may hold it is asked about. */
   readonly decides?: boolean;
+  /** It is required, but the import asks for its value if the person says that no column has it. */
+  readonly mayLackColumn?: boolean;
   /** It keeps rows private, so its column is read even if a post does not mention it. */
   readonly hides?: boolean;
   /** Amounts under 1,000 are usual, as dues are: their unit is not asked for. */
