@@ -214,7 +214,9 @@ export function PublicDecisions({ visit, candidature, decisions, ours }: PublicD
   return (
     <section aria-labelledby="decision">
       <h2 id="decision">{w.publicTitle}</h2>
-      <DecisionNotified visit={visit} candidature={candidature} decision={last} />
+      <DecisionNotified visit={visit} candidature={candidature} decision={last}>
+        <p>{decisionWords.taken[visit.lang](last.act.number)}</p>
+      </DecisionNotified>
       {earlier.map((one) => (
         <details key={one.id}>
           <summary>{w.earlierReasons(one.act.number)}</summary>

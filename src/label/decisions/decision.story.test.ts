@@ -91,6 +91,7 @@ story('a candidature is sent back with a recommendation at least', async (world)
   await authority.submit(await authority.get(decided), 'Signer la décision');
   const seen = (await world.visitor().get(publicPage)).text;
   assert.match(seen, /Complète, en instruction/);
+  assert.match(seen, /Décision n°\s\d/);
   assert.match(seen, /Recommandations Nommer un directeur Ouvrir le totem/);
   const lead = await world.enter('mandate/territory-lead');
   const asked = await lead.get(`${publicPage}/dossier/echanges`);

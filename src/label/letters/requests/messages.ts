@@ -58,7 +58,7 @@ export const requestWords = {
   },
   awaited: {
     fr: (count: number) => `${count} sans réponse`,
-    en: (count: number) => `${count} awaiting an answer`,
+    en: (count: number) => `${count} unanswered`,
   },
   fromOrganisations: {
     fr: (count: number) => `de ${counted(count, 'fr', 'organisation')}`,
