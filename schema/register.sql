@@ -355,10 +355,12 @@ CREATE TABLE register.company_fact (
   import_id uuid,
   mandate_id uuid,
   entered_at timestamptz NOT NULL,
+  beyond_total bigint,
   PRIMARY KEY (id),
   CONSTRAINT company_fact_replaced_once UNIQUE (replaces),
   FOREIGN KEY (replaces) REFERENCES register.company_fact(id),
   CONSTRAINT company_fact_amount CHECK (cents IS NOT NULL OR (type <> ALL (ARRAY['turnover', 'net_turnover', 'valuation']))),
+  CHECK (beyond_total >= 0),
   CHECK (cents >= 0),
   CHECK (length(city) >= 1 AND length(city) <= 120),
   CONSTRAINT company_fact_country CHECK ((country IS NOT NULL) = (type = 'office')),
@@ -2351,7 +2353,8 @@ CREATE VIEW register.standing_company_fact AS
     replaces,
     import_id,
     mandate_id,
-    entered_at
+    entered_at,
+    beyond_total
    FROM register.company_fact f
   WHERE NOT (EXISTS ( SELECT
            FROM register.company_fact_withdrawal w

@@ -60,7 +60,7 @@ export function earliestDay(date: PartialDate): string {
   return `${year}-${month}-${day}`;
 }
 
-/** Whether `date` agrees with `other` and says less, as 2018 does beside November 2018. */
-export function isVaguerDate(date: PartialDate, other: PartialDate): boolean {
-  return other.startsWith(`${date}-`);
+/** Whether `date` agrees with `other` and says less, as 2018 does beside November 2018. A source that wrote a year as 1 January corrects itself. */
+export function isVaguerDate(date: PartialDate, other: PartialDate, isSameSource = false): boolean {
+  return other.startsWith(`${date}-`) && !(isSameSource && other === `${date}-01-01`);
 }

@@ -13,8 +13,10 @@ import { listedActor } from '../actors/lookup.queries.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import type { Mark } from '../core/actor.rules.ts';
 import { figurePermissions } from '../core/permissions.ts';
+import { noFacts } from '../figure-data/count-once.rules.ts';
 import type { FactContent } from '../figure-data/fact.rules.ts';
 import { allReports, type FactReport, type FactType, isYearly } from '../figure-data/fact.rules.ts';
+import { beyondTotalOf, totalOfSameYear } from '../figure-data/summary.rules.ts';
 import { fullSource, type GivenFigureSource } from '../figures/forms.rules.ts';
 import { recordDecided } from '../publishing/choices.actions.ts';
 import { decideNew, hideOtherReports } from '../publishing/figures.actions.ts';
@@ -78,12 +80,13 @@ export async function storeFacts(tx: Tx, facts: readonly NewFact[], origin: Fact
       })),
     );
     await sql`insert into register.company_fact (id, actor_id, type, date, until, kind, cents, currency, euro_cents, number, country,
-        city, separate, confidential, note, source_id, mark, read_on, replaces, import_id, mandate_id, entered_at)
+        city, separate, confidential, note, source_id, mark, read_on, replaces, import_id, mandate_id, entered_at, beyond_total)
       select id, "actorId", type, date, until, kind, cents, currency, "euroCents", number, country, city, separate, confidential, note,
-        "sourceId", mark, "readOn", replaces, ${origin.importId}::uuid, ${origin.mandateId}::uuid, ${origin.at}::timestamptz
+        "sourceId", mark, "readOn", replaces, ${origin.importId}::uuid, ${origin.mandateId}::uuid, ${origin.at}::timestamptz,
+        coalesce("beyondTotal", (select was.beyond_total from register.company_fact as was where was.id = one.replaces))
       from jsonb_to_recordset(${rows}::jsonb) as one (id uuid, "actorId" uuid, type text, date text, until text, kind text,
         cents bigint, currency text, "euroCents" bigint, number integer, country text, city text, separate boolean,
-        confidential boolean, note text, "sourceId" uuid, mark text, "readOn" date, replaces uuid, place integer)
+        confidential boolean, note text, "sourceId" uuid, mark text, "readOn" date, replaces uuid, place integer, "beyondTotal" bigint)
       order by place`.execute(tx);
     await recordDecided(tx, decided, origin);
     const parties = batch.flatMap(({ id, content }) =>
@@ -119,12 +122,15 @@ export interface FactDraft {
   readonly replaces: string;
   /** A program said `confidential: false` itself, which comes before the team's earlier choice. */
   readonly isAskedPublic?: boolean;
+  /** A form's answer on the stated total of a round's year. A program's round waits in the team's list instead. */
+  readonly inTotal?: string;
   readonly once: string;
 }
 
 type EnterRefusal =
   | FactFault
   | SourceFault
+  | { readonly field: 'inTotal'; readonly code: 'IN_TOTAL_UNSAID' }
   | { readonly field: null; readonly code: 'ALREADY_DONE' | 'CHANGED_SINCE' };
 
 /** Adds a fact, or replaces a wrong one. The journal is public, so its row names neither the company nor the value. */
@@ -141,13 +147,16 @@ export async function enterFact(
   const known = await factSources(ctx, actor.id);
   const team = found(viewer.acting).organisationName;
   const source = orTeamSource(fullSource(draft.source, known), team, civilDay(at));
-  const reports = replaces === null ? [] : allReports(await teamFacts(ctx, draft.slug));
-  const before = reports.find((one) => one.id === replaces);
+  const facts = replaces === null && draft.inTotal === undefined ? noFacts : await teamFacts(ctx, draft.slug);
+  const before = allReports(facts).find((one) => one.id === replaces);
   const given = withVisibility(draft.type, draft.given, before);
   const read = readFact(draft.type, given, civilDay(at), typedIn(draft.lang));
   const faults = [...(read.ok ? [] : read.refusals), ...sourceFaults(source, civilDay(at))];
   if (!read.ok || faults.length > 0) return refuse(...faults);
-  const content = await withListedParties(ctx, read.value);
+  const total = draft.inTotal === undefined ? null : totalOfSameYear(facts, read.value);
+  const beyondTotal = total && beyondTotalOf(draft.inTotal, total);
+  if (total !== null && beyondTotal === null) return refuse({ field: 'inTotal', code: 'IN_TOTAL_UNSAID' });
+  const content = { ...(await withListedParties(ctx, read.value)), beyondTotal };
   const id = newId(at);
   const importId = before ? importOfSameFact(before, content) : null;
   return runAction<string, EnterRefusal>(ctx, {
@@ -178,9 +187,10 @@ export async function enterFact(
   });
 }
 
-/** A correction that only hides or publishes a fact leaves it to its import, whose next version and undo then find it. */
+/** A correction that only hides or publishes a fact, or answers on its total, leaves it to its import, whose next version and undo then find it. */
 function importOfSameFact(before: FactReport, content: FactContent): string | null {
-  if (before.confidential === content.confidential) return null;
+  const isAnswer = (content.beyondTotal ?? before.beyondTotal) !== before.beyondTotal;
+  if (before.confidential === content.confidential && !isAnswer) return null;
   const text = (fact: FactContent): string => JSON.stringify(factAsGiven({ ...fact, confidential: false }));
   return text(before) === text(content) ? (before.importId ?? null) : null;
 }

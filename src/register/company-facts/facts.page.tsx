@@ -1,10 +1,12 @@
 import type { VNode } from 'preact';
 import { MarksKey } from '#evidence/parts.tsx';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatAmount } from '#kit/base/money.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { declareForm } from '#kit/forms/declare-form.tsx';
+import type { Question } from '#kit/forms/questions.tsx';
 import { download, json } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import { streamOf } from '#kit/http/stream-of.ts';
@@ -18,9 +20,9 @@ import { figurePermissions } from '../core/permissions.ts';
 import { movedNotice } from '../duplicates/redirect.page.tsx';
 import { noFacts } from '../figure-data/count-once.rules.ts';
 import { allReports, type FactReport, type FactsByType } from '../figure-data/fact.rules.ts';
-import { raisedToDate, raisedToDateCode } from '../figure-data/figures.rules.ts';
+import { type FactsWithWords, raisedToDate, raisedToDateCode } from '../figure-data/figures.rules.ts';
 import { latestHeadcount } from '../figure-data/latest-headcount.rules.ts';
-import { freshMonths } from '../figure-data/summary.rules.ts';
+import { freshMonths, isInTotal } from '../figure-data/summary.rules.ts';
 import { hasDuplicate } from '../figure-data/year-total.rules.ts';
 import { FigureActions, Gone } from '../figures/actor-figures.page.tsx';
 import { actorFigures, type FiguresOfIndicator } from '../figures/figures.queries.ts';
@@ -41,8 +43,16 @@ import {
   teamFacts,
 } from './facts.queries.ts';
 import { askedType, factQuestions, formParameter, TypeLinks } from './form.component.tsx';
-import { factDefinitions, factFaultWords, factFormWords, factWords, overviewWords } from './messages.ts';
+import {
+  factDefinitions,
+  factFaultWords,
+  factFormWords,
+  factWords,
+  overviewWords,
+  statedTotalWords,
+} from './messages.ts';
 import { blankFact, factAsGiven, givenFact } from './read-fact.rules.ts';
+import { inTotalQuestion } from './stated-total.component.ts';
 import { unpublishedLists } from './visibility.component.ts';
 
 async function actorOf(visit: Visit): Promise<NamedActor> {
@@ -191,20 +201,38 @@ export const showManagedFacts: Screen = async (visit) => {
   });
 };
 
+/** For a round of a company that has a stated total to date. */
+function askInTotal(
+  facts: FactsWithWords,
+  corrected: FactReport | undefined,
+  lang: Lang,
+): { questions: Question[]; inTotal: string } {
+  const stated = facts[raisedToDate];
+  if (stated?.content.is !== 'money') return { questions: [], inTotal: '' };
+  const label = statedTotalWords.question[lang](
+    formatAmount(stated.content.cents, lang),
+    stated.period.slice(0, 4),
+  );
+  const said = corrected ? isInTotal(corrected, stated.content.cents) : null;
+  const inTotal = said === null ? '' : said ? 'yes' : 'no';
+  return { questions: [inTotalQuestion(label, statedTotalWords.hint[lang], lang)], inTotal };
+}
+
 /** /acteurs/:slug/faits/nouveau: `type` picks the fields; `remplace` names a fact to correct. */
 export const factForm: ActScreens = actScreens({
   load: async (visit: Visit) => {
     const actor = await actorOf(visit);
     const replaces = await formParameter(visit, 'remplace');
-    const all = replaces === '' ? [] : allReports(await teamFacts(visit.ctx, actor.slug));
-    const corrected = all.find((one) => one.id === replaces && !one.fromFigures);
+    const facts = await teamFacts(visit.ctx, actor.slug);
+    const corrected = allReports(facts).find((one) => one.id === replaces && !one.fromFigures);
     // On a POST the action says that the fact has changed, and what was typed is kept.
     if (replaces !== '' && visit.request.method === 'GET') found(corrected);
     const type = corrected?.type ?? (await askedType(visit));
-    return { actor, replaces, corrected, type, sources: await factSources(visit.ctx, actor.id) };
+    return { actor, replaces, corrected, type, facts, sources: await factSources(visit.ctx, actor.id) };
   },
-  page: (visit, { actor, replaces, corrected, type, sources }) => {
+  page: (visit, { actor, replaces, corrected, type, facts, sources }) => {
     const { lang } = visit;
+    const { questions, inTotal } = askInTotal(type === 'round' ? facts : noFacts, corrected, lang);
     const w = inLang(factWords, lang);
     return {
       kicker: actor.name,
@@ -212,11 +240,16 @@ export const factForm: ActScreens = actScreens({
       lead: corrected ? factText(corrected, lang) : factDefinitions[type][lang],
       crumbs: [...crumbsOf(visit, actor), { path: `/acteurs/${actor.slug}/faits/gestion`, label: w.manage }],
       before: replaces === '' && <TypeLinks visit={visit} path={visit.path} current={type} />,
-      questions: [...factQuestions(type, lang), optionalSourceQuestions(lang, sources, replaces !== '')],
+      questions: [
+        ...factQuestions(type, lang),
+        ...questions,
+        optionalSourceQuestions(lang, sources, replaces !== ''),
+      ],
       values: corrected
         ? {
             ...factAsGiven(corrected),
             ...(visit.url.searchParams.has('distincte') && { separate: 'yes' }),
+            inTotal,
             known: corrected.source.slug,
             mark: corrected.mark,
             readOn: corrected.readOn,
@@ -231,12 +264,13 @@ export const factForm: ActScreens = actScreens({
       slug: actor.slug,
       type,
       given: givenFact(form.text),
+      inTotal: form.text('inTotal'),
       lang: form.lang,
       source: sourceGiven(form),
       replaces,
       once,
     }),
-  refusals: { ...sourceFaultWords, ...factFaultWords },
+  refusals: { ...sourceFaultWords, ...factFaultWords, IN_TOTAL_UNSAID: statedTotalWords.unsaid },
 });
 
 const withdrawalForm = declareForm({

@@ -303,3 +303,35 @@ export const factFaultWords: Readonly<Record<FactFaultCode | 'CHANGED_SINCE', Sa
     en: 'An entry was corrected or withdrawn in the meantime. Nothing was saved: go back to the list.',
   },
 };
+
+export const statedTotalWords = {
+  question: {
+    fr: (total: string, year: string) =>
+      `Le total levé déclaré pour ${year}, ${total}, comprend-il cette levée ?`,
+    en: (total: string, year: string) =>
+      `Does the total raised stated for ${year}, ${total}, include this round?`,
+  },
+  hint: { fr: 'Seulement pour une levée de cette année.', en: 'Only for a round of that year.' },
+  fileQuestion: {
+    fr: 'Des entreprises ont un total levé déclaré pour l’année de leur levée. Ce total la comprend-il ?',
+    en: 'Some companies have a total raised stated for the year of their round. Does that total include it?',
+  },
+  fileHint: {
+    fr: 'Sans réponse, ces levées ne s’ajoutent pas à ces totaux, et vous pourrez répondre pour chacune dans « Doublons à vérifier ».',
+    en: 'Without an answer, these rounds are not added to these totals, and you can answer for each one under “Duplicates to check”.',
+  },
+  yes: { fr: 'Oui : ne pas l’y ajouter', en: 'Yes: do not add it' },
+  no: { fr: 'Non : l’ajouter à ce total', en: 'No: add it to that total' },
+  beside: {
+    fr: (round: string, total: string) => `${round} / total déclaré : ${total}`,
+    en: (round: string, total: string) => `${round} / stated total: ${total}`,
+  },
+  answer: {
+    fr: 'Indiquer si le total comprend cette levée',
+    en: 'Say whether the total includes this round',
+  },
+  unsaid: {
+    fr: 'Indiquez si le total déclaré comprend la levée de la même année.',
+    en: 'Say whether the stated total includes the round of the same year.',
+  },
+} as const;

@@ -11,15 +11,17 @@ import { type Company, factTypes, isYearTotal, measures, reportsOf } from '../fi
 import { showCompanyChoice } from './add-round.page.tsx';
 import { factText, typeText } from './display.rules.ts';
 import { FactValue, Total } from './facts.component.tsx';
-import { factWords, overviewWords } from './messages.ts';
+import { factWords, overviewWords, statedTotalWords } from './messages.ts';
 import { factsOverview } from './overview.queries.ts';
 import type { DuplicateAlert } from './overview.rules.ts';
 import { requestWords } from './requests.messages.ts';
 import { type FactRequest, waitingRequests } from './requests.queries.ts';
+import { roundBesideTotal } from './stated-total.component.ts';
 
 const reportsShown = 10;
 
 function alertText(alert: DuplicateAlert, lang: Lang): string {
+  if ('round' in alert) return roundBesideTotal(alert.round, alert.total, lang);
   if ('fact' in alert) {
     const reports = reportsOf(alert.fact).map((one) => one.report);
     const texts = reports.slice(0, reportsShown).map((one) => factText(one, lang));
@@ -32,15 +34,22 @@ function CompanyLink({ visit, company }: { visit: Visit; company: Company }): VN
   return <a href={visit.href(`/acteurs/${company.slug}/faits/gestion`)}>{company.name}</a>;
 }
 
-/** Leads to the form of the report that does not count, whose box makes it a deal of its own. */
+/** Leads to the form of the report that does not count, whose box makes it a deal of its own, or of the round that a total may include. */
 function SeparateLink({ visit, alert }: { visit: Visit; alert: DuplicateAlert }): VNode | null {
   const repeat =
-    'fact' in alert && alert.fact.repeats.find((one) => measures[one.type] === 'deal' && !isYearTotal(one));
+    'round' in alert
+      ? alert.round
+      : 'fact' in alert &&
+        alert.fact.repeats.find((one) => measures[one.type] === 'deal' && !isYearTotal(one));
   if (!repeat) return null;
   const { slug, name } = alert.company;
   return (
-    <a href={visit.href(`/acteurs/${slug}/faits/nouveau?remplace=${repeat.id}&distincte`)}>
-      {overviewWords.separate[visit.lang]}
+    <a
+      href={visit.href(
+        `/acteurs/${slug}/faits/nouveau?remplace=${repeat.id}${'round' in alert ? '' : '&distincte'}`,
+      )}
+    >
+      {('round' in alert ? statedTotalWords.answer : overviewWords.separate)[visit.lang]}
       <span class="visually-hidden"> ({name})</span>
     </a>
   );

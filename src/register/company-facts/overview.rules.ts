@@ -1,9 +1,12 @@
+import type { Cents } from '#kit/base/money.ts';
 import { noFacts } from '../figure-data/count-once.rules.ts';
 import { allReports, type Company, type CompanyFact, type FactReport } from '../figure-data/fact.rules.ts';
+import { totalInDoubt, totalOf } from '../figure-data/summary.rules.ts';
 import { hasDuplicate } from '../figure-data/year-total.rules.ts';
 
 export type DuplicateAlert = { readonly company: Company } & (
   | { readonly fact: CompanyFact }
+  | { readonly round: CompanyFact; readonly total: Cents }
   | { readonly others: readonly Company[] }
 );
 
@@ -37,8 +40,11 @@ export function overviewOf(all: readonly Company[]): FactsOverview {
     (one) => one.siren,
   );
   for (const company of known) {
+    const allRounds = totalOf(company.facts.round).euroCents;
     for (const fact of Object.values(company.facts).flat()) {
       if (hasDuplicate(fact, company.facts[fact.type])) duplicates.push({ company, fact });
+      const total = totalInDoubt(company.facts, fact, allRounds);
+      if (total !== null) duplicates.push({ company, round: fact, total });
       if (fact.type !== 'round' && fact.type !== 'grant' && fact.type !== 'debt') continue;
       const year = fact.date.slice(0, 4);
       const deals = years.get(year) ?? { year, round: [], grant: [], debt: [] };

@@ -51,6 +51,7 @@ function countedCopy(report: FactReport): Counted {
     country: report.country,
     city: report.city,
     separate: report.separate,
+    beyondTotal: report.beyondTotal,
     confidential: report.confidential,
     note: report.note,
     mark: report.mark,

@@ -114,6 +114,8 @@ export interface FactContent {
   readonly parties: readonly Party[];
   /** Not another report of a deal of the same date, whatever it looks like. */
   readonly separate: boolean;
+  /** Of a round in the year of a stated total to date: that total if the team said that it leaves the round out, 0 if it includes it. */
+  readonly beyondTotal?: Cents | null | undefined;
   readonly confidential: boolean;
   readonly note: string | null;
 }

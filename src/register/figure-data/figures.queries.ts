@@ -88,7 +88,7 @@ export function kindOf(alias: string): RawBuilder<string | null> {
 async function readReports(db: ReadDb, actors: Actors, audience: Audience): Promise<ReportRow[]> {
   const { rows } = await sql<ReportRow>`
     select coalesce(a.survivor_id, a.id) as "actorId", f.id, f.type, f.date, f.until, ${kindOf('f')} as kind, f.cents, f.currency,
-      f.euro_cents as "euroCents", f.number, f.country, f.city, f.separate, ${isConfidential(actors, 'fact')} as confidential,
+      f.euro_cents as "euroCents", f.number, f.country, f.city, f.separate, f.beyond_total as "beyondTotal", ${isConfidential(actors, 'fact')} as confidential,
       f.note, f.source_id as "sourceId", f.mark,
       f.read_on as "readOn", f.rank::int, false as "fromFigures", f.import_id as "importId",
       f.id in (select disputes from register.waiting_fact_request where disputes is not null) as disputed,
@@ -181,6 +181,7 @@ function reportOf(row: ReportRow, source: FactSource): FactReport {
     country: same(row.country),
     city: row.city,
     separate: row.separate,
+    beyondTotal: row.beyondTotal,
     confidential: row.confidential,
     note: row.note,
     mark: row.mark,

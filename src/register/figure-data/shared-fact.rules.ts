@@ -13,7 +13,7 @@ import {
   measures,
 } from './fact.rules.ts';
 import { type FactsWithWords, type Figure, raisedToDate, raisedToDateCode } from './figures.rules.ts';
-import { totalOf, totalRaised } from './summary.rules.ts';
+import { roundsBeyondTotal, totalOf, totalRaised } from './summary.rules.ts';
 
 export const sharedDateShape = z.union([z.iso.date(), z.string().regex(/^\d{4}(-(0[1-9]|1[0-2]))?$/)]);
 const amount = z.int().min(0).optional();
@@ -74,7 +74,9 @@ export function sharedTotal(facts: FactsWithWords): SharedTotal | null {
   const [stated, cents] = [facts[raisedToDate], totalRaised(facts).euroCents];
   if (stated?.content.is !== 'money' || cents === totalOf(facts.round).euroCents) return null;
   const { period, readOn } = stated;
-  const total = { cents: Number(cents), statedCents: Number(stated.content.cents), period, readOn };
+  // The reader adds only the rounds that are dated after it.
+  const statedCents = stated.content.cents + (totalOf(roundsBeyondTotal(facts)).euroCents ?? 0n);
+  const total = { cents: Number(cents), statedCents: Number(statedCents), period, readOn };
   return sharedTotalShape.safeParse(total).data ?? null;
 }
 

@@ -4,13 +4,15 @@ import { addMonths, lastDay } from '#kit/dates/calendar.ts';
 import { earliestDay, type PartialDate } from '#kit/dates/partial-date.ts';
 import {
   type CompanyFact,
+  type FactContent,
   type FactReport,
   type FactsByType,
   type FactType,
   isYearly,
+  isYearTotal,
   measures,
 } from './fact.rules.ts';
-import { type FactsWithWords, raisedToDate } from './figures.rules.ts';
+import { type FactsWithWords, type Figure, raisedToDate } from './figures.rules.ts';
 import { latestHeadcount } from './latest-headcount.rules.ts';
 
 export interface FactTotal {
@@ -37,18 +39,65 @@ export function totalOf(facts: readonly CompanyFact[]): FactTotal {
   };
 }
 
+function statedDay({ readOn, period }: Figure): string {
+  return readOn < lastDay(period) ? readOn : lastDay(period);
+}
+
+/** The stated total to date, if it is of this round's year and their dates do not show that the round came later. */
+export function totalOfSameYear(facts: FactsWithWords, round: FactContent): Cents | null {
+  const stated = facts[raisedToDate];
+  if (stated?.content.is !== 'money' || round.type !== 'round' || !round.euroCents || isYearTotal(round))
+    return null;
+  const isSameYear = round.date.slice(0, 4) === stated.period.slice(0, 4);
+  return isSameYear && earliestDay(round.date) <= statedDay(stated) ? stated.content.cents : null;
+}
+
+/** How the answer to "does this total include the round?" is stored. Null without one. */
+export function beyondTotalOf(answer: string | undefined, total: Cents): Cents | null {
+  return answer === 'yes' ? 0n : answer === 'no' ? total : null;
+}
+
+/** What the team said of a round. That it is left out of a total says nothing about another total. */
+export function isInTotal(
+  round: FactContent & Partial<Pick<CompanyFact, 'repeats'>>,
+  total: Cents,
+): boolean | null {
+  const said = [round, ...(round.repeats ?? [])].find(
+    (one) => one.beyondTotal === 0n || one.beyondTotal === total,
+  );
+  return said ? said.beyondTotal === 0n : null;
+}
+
+/** The stated total that may or may not include this round. One that the rounds add up to exactly includes them. */
+export function totalInDoubt(
+  facts: FactsWithWords,
+  round: FactContent,
+  allRounds: Cents | null,
+): Cents | null {
+  const total = totalOfSameYear(facts, round);
+  return total === null || total === allRounds || isInTotal(round, total) !== null ? null : total;
+}
+
+/** The rounds that come on top of the stated total although their dates do not show it. */
+export function roundsBeyondTotal(facts: FactsWithWords): CompanyFact[] {
+  return facts.round.filter((one) => {
+    const total = totalOfSameYear(facts, one);
+    return total !== null && isInTotal(one, total) === false;
+  });
+}
+
 /**
  * All that a company has raised, until `day` if given: its rounds, or a stated total to date plus the later rounds if that is more.
- * A round that may be part of the stated total is not added to it.
+ * A round that may be part of the stated total is not added to it, unless the team said that it is no part of it.
  */
 export function totalRaised(facts: FactsWithWords, day?: string): FactTotal {
   const rounds = day === undefined ? facts.round : facts.round.filter((one) => earliestDay(one.date) <= day);
   const ofRounds = totalOf(rounds);
   const stated = facts[raisedToDate];
   if (stated?.content.is !== 'money') return ofRounds;
-  const [statedOn = stated.readOn] = [stated.readOn, lastDay(stated.period)].sort();
+  const [statedOn, beyond] = [statedDay(stated), roundsBeyondTotal(facts)];
   if (day !== undefined && day < statedOn) return ofRounds;
-  const later = totalOf(rounds.filter((one) => earliestDay(one.date) > statedOn));
+  const later = totalOf(rounds.filter((one) => earliestDay(one.date) > statedOn || beyond.includes(one)));
   const euroCents = stated.content.cents + (later.euroCents ?? 0n);
   if (euroCents <= (ofRounds.euroCents ?? 0n)) return ofRounds;
   return { ...later, euroCents, count: rounds.length, isComplete: later.count === 0 || later.isComplete };

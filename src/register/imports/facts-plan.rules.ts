@@ -35,6 +35,8 @@ export interface FactsPlan {
   readonly kept: TypeCounts;
   readonly gains: readonly Gain[];
   readonly corrected: CompactList<PlannedFact>;
+  /** The first new rounds that a stated total may include. */
+  readonly besideTotals: readonly PlannedFact[];
   readonly dropped: readonly DroppedDeal[];
 }
 
@@ -95,21 +97,32 @@ export async function planFacts(
     const facts = new CompactList<PlannedFact>();
     const repeats = new CompactList<PlannedFact>();
     const corrected = new CompactList<PlannedFact>();
+    const besideTotals: PlannedFact[] = [];
     const counts = new Map<Outcome, number>();
     const [published, kept] = [new Map<FactType, number>(), new Map<FactType, number>()];
     for await (const { line, actor, source, content: given, isHiddenIfNew } of withPauses(read.facts)) {
-      const { outcome, replaces, before, isKeptHidden } = decisionAt(facts.length);
+      const { outcome, replaces, before, isKeptHidden, statedTotal } = decisionAt(facts.length);
       const isHidden = (isHiddenIfNew && outcome !== 'known') || before?.confidential;
       const content = isHidden ? { ...given, confidential: true } : given;
-      const fact = { line, actor, source, content, outcome, replaces, ...(isKeptHidden && { isKeptHidden }) };
+      const fact = {
+        line,
+        actor,
+        source,
+        content,
+        outcome,
+        replaces,
+        ...(isKeptHidden && { isKeptHidden }),
+        ...(statedTotal && { statedTotal }),
+      };
       facts.add(fact);
+      if (statedTotal && besideTotals.length < 10) besideTotals.push(fact);
       if (outcome === 'repeat') repeats.add(fact);
       if (before) corrected.add({ ...fact, before });
       countIn(counts, outcome);
       if (isStored(outcome)) countIn(staysPrivate(fact, register) ? kept : published, content.type);
       advance(0.9 + (facts.length / read.facts.length) * 0.1);
     }
-    return { facts, repeats, leftOut, counts, published, kept, gains, corrected, dropped };
+    return { facts, repeats, leftOut, counts, published, kept, gains, corrected, besideTotals, dropped };
   } finally {
     await file.close();
   }

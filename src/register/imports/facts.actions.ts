@@ -21,6 +21,7 @@ import {
   storeWithdrawals,
 } from '../company-facts/facts.actions.ts';
 import { figurePermissions } from '../core/permissions.ts';
+import { beyondTotalOf } from '../figure-data/summary.rules.ts';
 import { mayImport } from '../model/import-row.rules.ts';
 import { storeSource } from '../sources/actions.ts';
 import { type SourceWriter, sourceWriter } from '../sources/batch.actions.ts';
@@ -111,13 +112,13 @@ async function newFacts(
   sources: SourceWriter,
   planned: readonly PlannedFact[],
   created: ReadonlyMap<number, string>,
-  at: Date,
+  { at, inTotal }: { readonly at: Date; readonly inTotal: string },
 ): Promise<NewFact[]> {
   const idOf = await sources([...new Set(planned.map((one) => one.source))]);
-  return planned.map(({ line, actor, content, source, replaces }) => ({
+  return planned.map(({ line, actor, content, source, replaces, statedTotal }) => ({
     id: newId(at),
     actorId: created.get(line) ?? actor.id,
-    content,
+    content: statedTotal ? { ...content, beyondTotal: beyondTotalOf(inTotal, statedTotal) } : content,
     sourceId: idOf(source),
     mark: source.mark,
     readOn: source.readOn,
@@ -133,6 +134,7 @@ async function writePlan(
   { facts, counts }: FactsPlan,
   created: ReadonlyMap<number, string>,
   origin: FactsOrigin & { readonly mandateId: string; readonly importId: string },
+  inTotal: string,
 ): Promise<void> {
   const { mandateId, at } = origin;
   const sources = sourceWriter(tx, at);
@@ -148,7 +150,7 @@ async function writePlan(
       // Hidden facts are not tied to the import: undoing it must neither lose them nor publish them again.
       await storeFacts(
         tx,
-        await newFacts(sources, some, created, at),
+        await newFacts(sources, some, created, { at, inTotal }),
         hides ? { ...origin, importId: null } : origin,
       );
       done += some.length;
@@ -164,7 +166,8 @@ export async function applyFactsImport(
   viewer: Viewer,
   id: string,
   difference: string,
-  withdrawn: readonly string[] = [],
+  withdrawn: readonly string[],
+  inTotal: string,
 ): Promise<Result<null, ApplyRefusal>> {
   const mandateId = found(viewer.acting).id;
   const at = ctx.now();
@@ -190,7 +193,7 @@ export async function applyFactsImport(
       if (held?.judged)
         await settleImport(tx, id, held.judged.counts, await storeSource(tx, held.source, at), mandateId, at);
       const origin = { importId: id, mandateId, at };
-      await writePlan(ctx, tx, plan, created, origin);
+      await writePlan(ctx, tx, plan, created, origin, inTotal);
       const dropped = plan.dropped.map(({ fact }) => fact.id).filter((one) => withdrawn.includes(one));
       await supersede(tx, 'fact', dropped, origin);
       await markLocalSites(writer, layout, 'local_site');

@@ -20,7 +20,8 @@ import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { factText, typeText } from '../company-facts/display.rules.ts';
 import { FactDetails, FactValue } from '../company-facts/facts.component.tsx';
 import { factFields } from '../company-facts/fields.rules.ts';
-import { factFaultWords, factWords } from '../company-facts/messages.ts';
+import { factFaultWords, factWords, statedTotalWords } from '../company-facts/messages.ts';
+import { inTotalQuestion, roundBesideTotal } from '../company-facts/stated-total.component.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { factKinds, factTypes } from '../figure-data/fact.rules.ts';
 import { fullSource } from '../figures/forms.rules.ts';
@@ -157,6 +158,18 @@ export async function earlierImports(visit: Visit): Promise<VNode> {
       ]}
     />
   );
+}
+
+function previewQuestions(lang: Lang, plan: DraftPlan | null): ReturnType<typeof withdrawalOffer> {
+  const offer = withdrawalOffer(lang, plan?.dropped);
+  if (!plan?.besideTotals.length) return offer;
+  const rounds = plan.besideTotals.map(
+    ({ actor, content, statedTotal = 0n }) =>
+      `${actor.name}, ${roundBesideTotal(content, statedTotal, lang)}.`,
+  );
+  const hint = [...rounds, statedTotalWords.fileHint[lang]].join(' ');
+  const question = inTotalQuestion(statedTotalWords.fileQuestion[lang], hint, lang);
+  return { ...offer, questions: [question, ...offer.questions] };
 }
 
 function Counts({ lang, plan, table }: { lang: Lang; plan: DraftPlan; table: FactsLayout }): VNode {
@@ -382,7 +395,7 @@ export const previewForm: ActScreens = actScreens({
       ...(draft.state === 'draft' && !isEmpty
         ? { intro: content, data: { import: 'preview' } }
         : { before: draft.state !== 'undone' && content }),
-      ...withdrawalOffer(visit.lang, draft.plan?.dropped),
+      ...previewQuestions(visit.lang, draft.plan),
       hidden: {
         ...progressField,
         act: draft.state === 'draft' ? 'apply' : 'undo',
@@ -398,6 +411,7 @@ export const previewForm: ActScreens = actScreens({
       id,
       form.text('difference'),
       form.all('withdraw'),
+      form.text('inTotal'),
     );
     return done.ok ? { ...done, value: id } : done;
   },

@@ -4,11 +4,17 @@ import { checkColumns, confirmImport, sendOwnFile } from '../../../test/harness/
 import { previewed } from '../../../test/harness/list-versions.ts';
 import { storedRows } from '../../../test/harness/stored.ts';
 import { applyPreview, join, uploadPeople } from '../../../test/harness/subscriber-steps.ts';
+import { rowsOf, save } from '../../../test/harness/table-steps.ts';
 import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
+import { teamFacts } from '../company-facts/facts.queries.ts';
+import { factFormWords, statedTotalWords } from '../company-facts/messages.ts';
 import { refusalsImportPath } from '../contacts/paths.rules.ts';
 import { readContacts } from '../contacts/queries.ts';
 import { ownColumns } from '../fields/queries.ts';
+import { noFacts } from '../figure-data/count-once.rules.ts';
+import { sharedTotal, withReceivedTotal } from '../figure-data/shared-fact.rules.ts';
+import { totalRaised } from '../figure-data/summary.rules.ts';
 import { readMemberships } from '../memberships/queries.ts';
 import { subscribeSettingsPath } from '../subscribers/rules.ts';
 import { factImportWords } from './facts.messages.ts';
@@ -130,4 +136,74 @@ onPeople('an old refusal does not undo a subscription that was confirmed since',
   assert.equal(await refusals(), 0);
   await applyPreview(lead, await upload({ laterRefusals: 'yes' }));
   assert.equal(await refusals(), 1);
+});
+
+onPeople('a total that may include a round is asked about, whichever comes first', async (world) => {
+  const lead = await enter(world);
+  const totals = async (rows: string, replaces = 'none') =>
+    confirmImport(
+      lead,
+      await previewed(lead, `Nom;Total des fonds levés\n${rows}`, 'totals.csv', { year: '2026', replaces }),
+    );
+  const rounds = async (rows: string) => {
+    const columns = await sendOwnFile(lead, `Entreprise;Date;Montant;Type de tour\n${rows}`, 'rounds.csv');
+    return checkColumns(lead, columns, { replaces: 'none' });
+  };
+  const raised = async (slug: string) => {
+    const facts = await teamFacts(world.ctx, slug);
+    const source = facts.round[0].source;
+    const elsewhere = { ...noFacts, round: facts.round.map((one) => ({ ...one, beyondTotal: null })) };
+    const shared = withReceivedTotal(elsewhere, sharedTotal(facts) ?? undefined, source);
+    assert.equal(totalRaised(shared).euroCents, totalRaised(facts).euroCents);
+    return Number(totalRaised(facts).euroCents) / 1e8;
+  };
+  const first = await totals('Arvelle;19 M€\nBelcaire;5 M€\nCorvane;8 M€');
+  const plain = await rounds('Belcaire;2026-03-02;5 M€;Série A\nCorvane;2025-03-02;2 M€;Série A');
+  assert.ok(!asks(plain, 'inTotal'));
+  await lead.send(plain.form(factImportWords.apply), {});
+
+  const preview = await rounds('Arvelle;2026;21 M€;Série B');
+  await lead.send(preview.form(factImportWords.apply), { inTotal: 'no' });
+  assert.equal(await raised('arvelle'), 40);
+  assert.match((await world.visitor().get('/acteurs/arvelle/faits')).text, /40\s(M€|000\s000)/);
+  const overview = () => lead.get('/acteurs/faits-entreprises');
+  (await overview()).lacks(statedTotalWords.answer);
+
+  // The answer was about the former total.
+  await totals('Arvelle;45 M€\nBelcaire;5 M€\nCorvane;8 M€', /[\da-f-]{36}/.exec(first.path)?.[0]);
+  assert.equal(await raised('arvelle'), 45);
+  const form = (await lead.follow(await overview(), statedTotalWords.answer)).form(factFormWords.save);
+  const unsaid = await lead.send(form, {});
+  assert.equal(unsaid.status, 422);
+  await lead.send(unsaid.form(factFormWords.save), { inTotal: 'yes' });
+  assert.equal(await raised('arvelle'), 45);
+  (await overview()).lacks(statedTotalWords.answer);
+
+  await lead.send((await rounds('Corvane;2026;3 M€;Série B')).form(factImportWords.apply), {});
+  assert.equal(await raised('corvane'), 8);
+  (await overview()).shows(statedTotalWords.answer);
+});
+
+onPeople('a list corrects its own 1 January to a year, and a person any date', async (world) => {
+  const lead = await enter(world);
+  const shown = async () =>
+    (await storedRows(world, 'register.actor', {}))
+      .map((row) => `${row['slug']} ${row['active_from']}`)
+      .sort();
+  for (const rows of ['Arvelle;2000-01-01\nBelcaire;2001-06-15', 'Arvelle;2000\nBelcaire;2001'])
+    await confirmImport(lead, await previewed(lead, `Nom;Date de création\n${rows}`, 'list.csv', {}));
+  assert.deepEqual(await shown(), ['arvelle 2000', 'belcaire 2001-06-15']);
+  await save(lead, [(await rowsOf(lead))[1], { active_from: '2001' }]);
+  assert.deepEqual(await shown(), ['arvelle 2000', 'belcaire 2001']);
+});
+
+onPeople('dues are not imported by a post that does not say which preview it confirms', async (world) => {
+  const lead = await enter(world);
+  const preview = await previewed(lead, 'Entreprise;Cotisation 2026;Payé\nArvelle;500;oui', 'dues.csv', {});
+  const field = (name: string) =>
+    preview.root.querySelector(`form[action$="/application"] [name=${name}]`)?.getAttribute('value') ?? '';
+  await lead.post(`${preview.path}/application`, { difference: field('difference'), once: field('once') });
+  assert.deepEqual(await dues(world), []);
+  await confirmImport(lead, await lead.get(preview.path));
+  assert.deepEqual(await dues(world), ['Arvelle 50000']);
 });

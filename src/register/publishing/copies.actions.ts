@@ -41,7 +41,7 @@ export async function copyFacts(
 ): Promise<void> {
   if (copies.length === 0) return;
   const rows = rowsOf(copies);
-  const kept = sql`actor_id, type, date, until, cents, currency, euro_cents, number, country, city, separate, mark, read_on`;
+  const kept = sql`actor_id, type, date, until, cents, currency, euro_cents, number, country, city, separate, beyond_total, mark, read_on`;
   await sql`insert into register.company_fact_withdrawal (fact_id, at, mandate_id)
     select was, ${author.at}::timestamptz, ${author.mandateId}::uuid from ${rows} where replaces`.execute(tx);
   await sql`insert into register.company_fact (id, ${kept}, kind, confidential, replaces, ${originColumns})

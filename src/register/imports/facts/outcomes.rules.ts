@@ -1,5 +1,6 @@
 // What each fact of a file becomes. That depends on its company alone, so companies are compared a batch at a time.
 
+import { type Cents, sumCents } from '#kit/base/money.ts';
 import { present } from '#kit/base/result.ts';
 import { withPauses } from '#kit/base/sequence.ts';
 import { TextCounts } from '#kit/base/text-counts.ts';
@@ -16,6 +17,7 @@ import {
   isYearTotal,
 } from '../../figure-data/fact.rules.ts';
 import { SameThingIndex, type SourcedFact } from '../../figure-data/same-thing.rules.ts';
+import { totalInDoubt, totalOf, totalOfSameYear } from '../../figure-data/summary.rules.ts';
 import { yearKey } from '../../model/figure.rules.ts';
 import type { ImportSource } from '../../model/import-plan.rules.ts';
 import { aboutFact, asCorrectionOf, type Choices, hiderOf } from '../../publishing/rules.ts';
@@ -43,6 +45,8 @@ export interface Decision {
   readonly before?: FactContent | undefined;
   /** The team or its company keeps such facts confidential, so no public total gains from it. */
   readonly isKeptHidden?: boolean;
+  /** The stated total to date that may include this new round. */
+  readonly statedTotal?: Cents;
 }
 
 export interface StoredFacts {
@@ -237,7 +241,7 @@ const alreadyKnown: Decision = { outcome: 'known', replaces: [] };
 /** Whether a list gives a fact again with only a vaguer date. */
 function isOnlyVaguer(fact: FactContent, old: FactContent): boolean {
   const isSame = identity({ ...fact, date: old.date }) === identity(old);
-  return isSame && isVaguerDate(fact.date, old.date) && (old.confidential || !fact.confidential);
+  return isSame && isVaguerDate(fact.date, old.date, true) && (old.confidential || !fact.confidential);
 }
 
 /** What the team did to a fact also holds for its correction. */
@@ -252,6 +256,18 @@ function asRedated(decision: Decision, old: FactReport | undefined, { publisher 
   if (!old || decision.outcome !== 'new') return decision;
   const isOwn = old.importId && old.source.publisher === publisher;
   return isOwn ? asCorrection(decision, old) : { outcome: 'redated', replaces: [] };
+}
+
+/** `added` is what the file gave the company in earlier rows. */
+function besideTotal(
+  round: FactContent,
+  facts?: FactsByType,
+  added: readonly FactContent[] = [],
+): Pick<Decision, 'statedTotal'> {
+  if (!facts || totalOfSameYear(facts, round) === null) return {};
+  const ofFile = sumCents([round, ...added].map((one) => (one.type === 'round' && one.euroCents) || 0n));
+  const statedTotal = totalInDoubt(facts, round, ofFile + (totalOf(facts.round).euroCents ?? 0n));
+  return statedTotal === null ? {} : { statedTotal };
 }
 
 async function* decideBatch(
@@ -289,7 +305,8 @@ async function* decideBatch(
       const decision = asRedated(corrected, redated.get(position), source);
       const about = asCorrectionOf(aboutFact(content), decision.before && aboutFact(decision.before));
       const isKeptHidden = hiderOf(about, stored.choices?.get(id)) !== null;
-      yield [position, { ...decision, isKeptHidden }];
+      const total = decision.outcome === 'new' && besideTotal(content, stored.facts.get(id), added.get(id));
+      yield [position, { ...decision, isKeptHidden, ...total }];
       if (!isStored(decision.outcome) || !isTotalled(content)) continue;
       for (const one of decision.replaces) replaced.add(one);
       if (!added.has(id)) added.set(id, []);
@@ -338,7 +355,7 @@ export async function decideFacts(
       for await (const [position, decision] of decideBatch(batch, store, read, { gains, dropped })) {
         codes[position] = outcomes.indexOf(decision.outcome);
         keptHidden[position] = Number(decision.isKeptHidden);
-        if (decision.replaces.length > 0) replaced.set(position, decision);
+        if (decision.replaces.length > 0 || decision.statedTotal) replaced.set(position, decision);
       }
       advance((rank + 1) / batches.length);
     }

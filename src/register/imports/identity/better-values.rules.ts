@@ -23,7 +23,8 @@ export function withBetterKept(
     const known = field === 'name' ? stored.values : [...stored.values, ...above];
     const rivals = known.filter((one) => one.field === field);
     const shown = shownContent(shownValue(rivals, stored.choices.get(field) ?? null));
-    if (isDate) return typeof shown === 'string' && isVaguerDate(content, shown) ? [] : [value];
+    const isOwn = rivals.some((one) => one.content === shown && one.sourceKey === sourceKey);
+    if (isDate) return typeof shown === 'string' && isVaguerDate(content, shown, isOwn) ? [] : [value];
     const isRepeated = rivals.some((one) => one.content === content && one.sourceKey === sourceKey);
     if (typeof shown !== 'string' || shown === content || isRepeated) return [value];
     if (field === 'website') return websiteToStore(content, shown);
