@@ -27,7 +27,6 @@ export { actorNames, actorSirens, holderOf, survivorOf } from './actors/lookup.q
 export { ActorIndex, slugInLink } from './actors/name-index.rules.ts';
 export { readPlace } from './actors/read-place.rules.ts';
 export { type SirenHolder, sharedSirenHolders } from './actors/shared-sirens.queries.ts';
-export { unknownSizeKind } from './actors/unknown-size.rules.ts';
 export { mainTown } from './case/town.queries.ts';
 export {
   comparedSince,
@@ -131,6 +130,7 @@ export {
   type TableSelection,
 } from './core/table-selection.rules.ts';
 export { actorOwner } from './core/territory.queries.ts';
+export { unknownSizeKind } from './core/unknown-size.rules.ts';
 export {
   codesOf,
   type Domain,

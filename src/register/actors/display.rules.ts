@@ -1,10 +1,10 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import type { Actor, ActorRelation, OwnField } from '../core/actor.rules.ts';
+import { isSizeUnknown } from '../core/unknown-size.rules.ts';
 import { domains, kinds } from '../core/vocabulary.rules.ts';
 import { reconciliationTypes } from '../model/entity-types.rules.ts';
 import type { FacetNames } from '../model/facet-label.rules.ts';
 import { domainOfOwn, isParentless } from '../model/subdomain.rules.ts';
-import { isSizeUnknown } from './unknown-size.rules.ts';
 
 /**
  * Is this a research unit, which has supervisors (« tutelles ») and no legal person of its own? Whoever is merely carried by

@@ -8,13 +8,13 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { formatSiren } from '#sirene/public.ts';
 import type { Actor } from '../core/actor.rules.ts';
 import { sourceName } from '../core/source-name.rules.ts';
+import { isSizeUnknown, unknownSizeKind } from '../core/unknown-size.rules.ts';
 import { kinds, layers, nameOf } from '../core/vocabulary.rules.ts';
 import { type ActorField, isDenial, type ValueContent } from '../model/actor-fields.rules.ts';
 import { inclusionText } from '../model/inclusion.rules.ts';
 import { fieldText } from '../model/subdomain.rules.ts';
 import { SourceLink } from '../sources/citation.component.tsx';
 import { actorFieldNames } from './fields.messages.ts';
-import { isSizeUnknown, unknownSizeKind } from './unknown-size.rules.ts';
 import { valueWords } from './values.messages.ts';
 import { differentContents, type FieldTold, isDeniedNow, type ToldValue } from './values.queries.ts';
 

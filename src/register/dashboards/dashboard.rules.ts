@@ -1,6 +1,6 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { activeIn, createdIn } from '../actors/active-years.rules.ts';
-import { smeOrUnknownLabel, unknownSizeKind } from '../actors/unknown-size.rules.ts';
+import { smeOrUnknownLabel, unknownSizeKind } from '../core/unknown-size.rules.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
 import { lowerBoundWords } from '../figures/lower-bounds.rules.ts';
 import { territoryWords } from '../figures/territory-definitions.rules.ts';

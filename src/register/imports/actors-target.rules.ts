@@ -16,7 +16,7 @@ import {
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import type { StoredRows } from '#kit/tables/stored-rows.ts';
 import { withPlaceColumns } from '../actors/town-column.rules.ts';
-import { unknownSizeKind, unknownSizeLabel } from '../actors/unknown-size.rules.ts';
+import { unknownSizeKind, unknownSizeLabel } from '../core/unknown-size.rules.ts';
 import { kinds } from '../core/vocabulary.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { companyKinds } from '../figure-data/fact.rules.ts';

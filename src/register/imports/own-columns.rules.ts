@@ -6,7 +6,7 @@ import { type CellValue, sameValue } from '#kit/fields/field.ts';
 import type { TargetField, Vocabulary } from '#kit/imports/target.ts';
 import { chosenValue } from '#kit/imports/values.ts';
 import { columnLetters, notCalculated } from '#kit/tables/sheet.ts';
-import { unknownSizeKind } from '../actors/unknown-size.rules.ts';
+import { unknownSizeKind } from '../core/unknown-size.rules.ts';
 import { declaredStageField, ownField } from '../fields/describe.rules.ts';
 import type { Field, OwnColumn, StoredActor } from '../fields/field.rules.ts';
 import { nameFault, withChoices } from '../fields/names.rules.ts';

@@ -1,7 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
 import type { Vocabulary } from '#kit/imports/target.ts';
-import { unknownSizeKind, unknownSizeLabel } from '../actors/unknown-size.rules.ts';
+import { unknownSizeKind, unknownSizeLabel } from '../core/unknown-size.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { headingKey, type MappedColumn } from '../model/import-fields.rules.ts';
 import { sectorKey } from '../model/sector-labels.rules.ts';

@@ -6,8 +6,8 @@ import type { ChosenRow } from '#kit/imports/rows.ts';
 import { notCalculated } from '#kit/tables/sheet.ts';
 import { isNoName, splitFormerNames } from '#sirene/public.ts';
 import { readSiren } from '../actors/identifier.rules.ts';
-import { unknownSizeKind } from '../actors/unknown-size.rules.ts';
 import { isGarbled } from '../core/cells.rules.ts';
+import { unknownSizeKind } from '../core/unknown-size.rules.ts';
 import type { Kind, RelationType } from '../core/vocabulary.rules.ts';
 import type { ActorField, FieldContent } from '../model/actor-fields.rules.ts';
 import {

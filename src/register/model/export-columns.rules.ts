@@ -1,8 +1,8 @@
 import type { Said } from '#kit/base/i18n.ts';
-import { isSizeUnknown, unknownSizeKind } from '../actors/unknown-size.rules.ts';
 import type { Actor, ActorRelation } from '../core/actor.rules.ts';
 import { plainFields } from '../core/plain-fields.rules.ts';
 import { publicSource } from '../core/source-name.rules.ts';
+import { isSizeUnknown, unknownSizeKind } from '../core/unknown-size.rules.ts';
 import { relationTypes } from '../core/vocabulary.rules.ts';
 import { actorExportNames } from './export-names.rules.ts';
 

@@ -1,7 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { movedSectorCodes } from '../actors/subdomains.queries.ts';
-import { smeOrUnknownLabel, unknownSizeKind } from '../actors/unknown-size.rules.ts';
 import type { Reader } from '../core/territory.queries.ts';
+import { smeOrUnknownLabel, unknownSizeKind } from '../core/unknown-size.rules.ts';
 import {
   type ActorFilters,
   type ActorRequest,

@@ -3,8 +3,8 @@
 import { withPauses } from '#kit/base/sequence.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
 import type { ActorIndex } from '../../actors/name-index.rules.ts';
-import { unknownSizeKind } from '../../actors/unknown-size.rules.ts';
 import type { Standing } from '../../actors/values.rules.ts';
+import { unknownSizeKind } from '../../core/unknown-size.rules.ts';
 import { sectorField, shippedField } from '../../fields/describe.rules.ts';
 import type { Field, StoredActor } from '../../fields/field.rules.ts';
 import { communeValue } from '../../fields/parse.rules.ts';

@@ -1,6 +1,6 @@
 // What each value of a row does to what is shown, for the counts of a preview.
 
-import { unknownSizeKind } from '../../actors/unknown-size.rules.ts';
+import { unknownSizeKind } from '../../core/unknown-size.rules.ts';
 import type { DifferenceKind } from '../../model/import-plan.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';

@@ -1,6 +1,6 @@
 // What a row does to a company whose size is unknown, in the file or in the directory.
 import { valueList } from '#kit/fields/field.ts';
-import { unknownSizeKind } from '../../actors/unknown-size.rules.ts';
+import { unknownSizeKind } from '../../core/unknown-size.rules.ts';
 import type { Field, StoredActor } from '../../fields/field.rules.ts';
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';

@@ -1,6 +1,6 @@
 // Suggests a kind for a label that is not a kind's name. The team sees each suggestion before it counts.
 import { plainWords } from '#kit/base/text.ts';
-import { unknownSizeKind } from '../../actors/unknown-size.rules.ts';
+import { unknownSizeKind } from '../../core/unknown-size.rules.ts';
 import type { Kind } from '../../core/vocabulary.rules.ts';
 import { companyKinds } from '../../figure-data/fact.rules.ts';
 

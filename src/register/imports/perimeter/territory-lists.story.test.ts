@@ -10,7 +10,7 @@ import {
 import { storedRows } from '../../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../../test/harness/world.ts';
-import { smeOrUnknownLabel, unknownSizeKind } from '../../actors/unknown-size.rules.ts';
+import { smeOrUnknownLabel, unknownSizeKind } from '../../core/unknown-size.rules.ts';
 import { actorFields, storedActors } from '../../fields/queries.ts';
 import { measureTerritory } from '../../figures/measure.queries.ts';
 import { factImportWords } from '../facts.messages.ts';

@@ -1,6 +1,6 @@
 // A company whose size no source gives. The shipped kinds are a released list, so it is an own kind under `sme`.
 import type { Said } from '#kit/base/i18n.ts';
-import { type Kind, kinds } from '../core/vocabulary.rules.ts';
+import { type Kind, kinds } from './vocabulary.rules.ts';
 
 export const unknownSizeKind = {
   code: 'sme.entreprise',
