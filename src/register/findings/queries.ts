@@ -12,7 +12,7 @@ async function keptRows(ctx: Reader): Promise<KeptRow[]> {
 }
 
 /** For the team alone: all that it kept, each checked against today's data. */
-export async function checkedFindings(ctx: Ctx): Promise<KeptFinding[]> {
+export async function checkedFindings(ctx: Ctx & Reader): Promise<KeptFinding[]> {
   const rows = await keptRows(ctx);
   const proposals = rows.length === 0 ? [] : await proposedFindings(ctx);
   // The team's words are about its own perimeter. Counted in other places, such as a candidature's, a finding has Totem's.
