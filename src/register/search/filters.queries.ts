@@ -70,8 +70,6 @@ export interface ActorCounts {
   /** `near`: no actor holds the words as typed, so those whose names come close are shown, and the page says it. */
   readonly match: 'exact' | 'near';
   readonly facets: { readonly [F in Facet]: readonly FacetValue[] };
-  /** Actors by kind and layer, under the search, the domains and the communes: the landscape. */
-  readonly cells: readonly { readonly kind: string; readonly layer: string; readonly count: number }[];
   /** How many would remain without one facet: what an empty list can propose. */
   readonly without: Readonly<Record<Facet, number>>;
   /** What was asked for and does not exist (a commune where nobody is listed, a field that was withdrawn): ignored. */
@@ -127,7 +125,6 @@ export function readCounts(
     facets: Object.fromEntries(
       facets.map((facet) => [facet, values(facet)]),
     ) as unknown as ActorCounts['facets'],
-    cells: counts.crossings,
     without: counts.without,
     ignored,
     own,
