@@ -44,6 +44,7 @@ export const copyForm: ActScreens = actScreens({
         {
           kind: 'long',
           name: 'recipients',
+          lengthMax: 500_000,
           label: w.recipients,
           hint: w.recipientsHint,
           lines: 8,

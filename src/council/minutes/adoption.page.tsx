@@ -31,7 +31,12 @@ function adoptingField(later: readonly LaterSitting[]): FormField<LaterSitting> 
 }
 
 const correctionsField: FormField<string | null> = ask
-  .long(recordWords.corrections, { hint: recordWords.correctionsHint, lines: 6, max: Infinity })
+  .long(recordWords.corrections, {
+    hint: recordWords.correctionsHint,
+    lines: 6,
+    max: 50_000,
+    mayOverrun: true,
+  })
   .optional();
 
 function voteField(label: Label, note?: Label): FormField<number> {

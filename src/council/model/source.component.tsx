@@ -17,7 +17,7 @@ export function namedSourceField(w: SourceWords): FormField<NamedSource> {
       .codes({ REQUIRED: 'SOURCE_TITLE_REQUIRED' })
       .named('sourceTitle'),
     url: ask
-      .text(w.sourceUrl, { max: Infinity })
+      .text(w.sourceUrl, { max: 4000 })
       .check((url) => !(/^https?:\/\//i.test(url) && URL.canParse(url)) && 'URL_INVALID')
       .or('')
       .named('sourceUrl'),

@@ -156,7 +156,7 @@ test('a field may accept other answers than its page asks for', async () => {
   const asked = ask.group({
     size: ask.choice('Taille', sizes).asText(),
     extras: ask.choices('Options', sizes).asText().askedIf(false),
-    comment: ask.long('Avis', { max: Infinity }).ifBlank('').shownWhen('size', ['large']),
+    comment: ask.long('Avis', { max: 5000, mayOverrun: true }).ifBlank('').shownWhen('size', ['large']),
     seats: ask.integer('Places').codes({ default: 'SEATS_INVALID' }).optional().mustBeSent(),
     version: ask.version(),
   });

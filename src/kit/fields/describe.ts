@@ -4,7 +4,7 @@ import { formatDecimal, typedNumber } from '../base/numbers.ts';
 import { ok, type Result, refuse } from '../base/result.ts';
 import { formatInstant } from '../dates/instant.ts';
 import { formatPartialDate, formatShortDate } from '../dates/partial-date.ts';
-import { excessLength } from '../forms/text-length.ts';
+import { excessLength, textCeilings } from '../forms/text-length.ts';
 import { cleanCell, isPlaceholder } from './cells.ts';
 import { exportedChoice, yesNoExportLabels } from './export-names.ts';
 import { faultOf, unknownChoices } from './faults.ts';
@@ -77,7 +77,7 @@ function isList(choices: NonNullable<FieldOptions['choices']>): choices is reado
 /** The most characters that one value may have. */
 export function lengthMax(field: Pick<Field, 'type' | 'max' | 'long'>): number {
   const usual = field.long ? 10_000 : field.type === 'link' ? 2000 : 256;
-  return isNumeric(field) ? 2000 : (field.max ?? usual);
+  return isNumeric(field) ? 2000 : Math.min(field.max ?? usual, textCeilings.long);
 }
 
 function cellText(field: Declared, cell: string): string {
@@ -89,6 +89,8 @@ function cellText(field: Declared, cell: string): string {
 }
 
 function parse(field: Declared, parseOne: Parser, text: string, notation: Notation): Parsed {
+  if (field.many && text.length > textCeilings.long)
+    return refuse(faultOf('TOO_LONG', { text: String(textCeilings.long), characters: text.length }));
   const parts = field.many ? split(field, parseOne, text) : [text].filter((part) => part !== '');
   if (parts.length === 0) return field.required ? refuse(faultOf('REQUIRED')) : ok(null);
   const longest = lengthMax(field);

@@ -284,14 +284,16 @@ export class FormField<Value> {
   }
 
   /** Keeps its question, and gives the answer unchecked: `''` when absent, a line for each ticked box. A rule or the action checks it. */
-  asText(): FormField<string> {
+  asText({ isUntrimmed = false } = {}): FormField<string> {
     const { questions } = this.parts;
     return new FormField<string>({
       questions,
       read: (name, { form, lang }) =>
         questions(name, lang).some(({ kind }) => kind === 'ticks')
           ? form.all(name).join('\n').trim()
-          : form.text(name),
+          : isUntrimmed
+            ? (form.values[name] ?? '')
+            : form.text(name),
       texts: (name, text) => ({ [name]: text }),
     });
   }

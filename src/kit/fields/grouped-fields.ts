@@ -199,6 +199,7 @@ function inRow(reading: Reading, name: string, rank: number): Reading {
     form: {
       text: (field) => form.text(prefix + field),
       all: (field) => form.all(prefix + field),
+      isStored: (field) => form.isStored?.(prefix + field) ?? false,
       get values() {
         const own = Object.entries(form.values).filter(([field]) => field.startsWith(prefix));
         return Object.fromEntries(own.map(([field, text]) => [field.slice(prefix.length), text]));

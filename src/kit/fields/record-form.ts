@@ -7,6 +7,7 @@ import type { Choice } from '../forms/fields.tsx';
 import type { FormValues } from '../forms/form-spec.ts';
 import type { Question } from '../forms/questions.tsx';
 import type { Form } from '../http/form.ts';
+import { lengthMax } from './describe.ts';
 import { faultOf } from './faults.ts';
 import { type CellValue, type Field, isChoice } from './field.ts';
 import { fieldQuestion, formName, formValue, readAnswer } from './form.ts';
@@ -35,7 +36,12 @@ export function recordField<F extends Fields>(
 ): FormField<Changes<ValuesOf<F>>> {
   const asked = Object.values(fields).filter((field) => field.names?.form !== false);
   return new FormField<Changes<ValuesOf<F>>>({
-    questions: (_, lang) => asked.map((field) => ({ ...fieldQuestion(field, lang), ...adjust[field.key] })),
+    questions: (_, lang) =>
+      asked.map((field) => ({
+        ...fieldQuestion(field, lang),
+        ...(!field.many && { lengthMax: lengthMax(field) }),
+        ...adjust[field.key],
+      })),
     read: (_, { form, lang }) => formChanges(fields, form, lang),
     texts: (_, record, lang): FormValues =>
       Object.fromEntries(

@@ -22,12 +22,12 @@ export interface Look extends Pick<Question, 'width' | 'autocomplete' | 'lines' 
 
 interface Bounds {
   readonly min?: number;
-  /** For a text, its length; `Infinity` for none. */
+  /** For a text, its length. */
   readonly max?: number;
 }
 
 interface TextOptions extends Look, Pick<Bounds, 'max'> {
-  /** The browser lets the text run over `max`, and does not cut what is pasted. For a draft, which keeps it. */
+  /** The browser lets the text run over `max`, and does not cut what is pasted. A draft keeps it; any other form refuses it. */
   readonly mayOverrun?: boolean;
   /** The action gets the spaces and blank lines around the text too. */
   readonly isUntrimmed?: boolean;
@@ -52,11 +52,15 @@ function typed(type: FieldType, label: Label, options: TextOptions & Bounds = {}
   const { min, max } = options;
   const said = typeof label === 'string' ? { fr: label, en: label } : label;
   const field = describeField({ key: '', type, label: said, min, max, required: true });
-  const asked = max === Infinity || options.mayOverrun ? { ...field, max: undefined } : field;
+  const asked = options.mayOverrun ? { ...field, max: undefined } : field;
   const limit = type === 'markdown' ? lengthMax(field) : undefined;
   return new FormField({
     questions: (name, lang) =>
-      withLook({ ...fieldQuestion(asked, lang), name, ...(limit && { limit }) }, options, lang),
+      withLook(
+        { ...fieldQuestion(asked, lang), name, lengthMax: lengthMax(field), ...(limit && { limit }) },
+        options,
+        lang,
+      ),
     read: (name, reading) => {
       const { form, lang } = reading;
       // On an English page, 03/04/2026 may mean either day.
@@ -66,6 +70,8 @@ function typed(type: FieldType, label: Label, options: TextOptions & Bounds = {}
       });
       if (read.ok) return options.isUntrimmed ? (reading.form.values[name] ?? '') : String(read.value);
       const code = read.refusals[0]?.code ?? 'REQUIRED';
+      const isText = field.long || type === 'text';
+      if (code === 'TOO_LONG' && isText && form.isStored?.(name)) return form.text(name);
       const characters = field.long && excessLength(form.text(name), lengthMax(field), type === 'markdown');
       return refuseField(reading, name, code, {
         text: limitOf(field, code, lang),
@@ -129,10 +135,12 @@ export interface SaidOptions extends TextOptions {
 /** A text in both languages, posted as `<name>Fr` and `<name>En`. English left blank falls back to French. */
 function said(label: Label, options: SaidOptions = {}): FormField<WrittenText> {
   const { markdown, max: maxlength, rule = () => null } = options;
-  const { parts } = typed(markdown ? 'markdown' : 'text', label, options).check(rule);
+  const type = markdown ? 'markdown' : 'text';
+  const { parts } = typed(type, label, options).check(rule);
+  const limits = { maxlength, lengthMax: lengthMax({ type, max: maxlength, long: Boolean(markdown) }) };
   return new FormField<WrittenText>({
     questions: (name, lang) =>
-      withLook({ kind: 'said', name, label: labelIn(label, lang), markdown, maxlength }, options, lang),
+      withLook({ kind: 'said', name, label: labelIn(label, lang), markdown, ...limits }, options, lang),
     read: async (name, reading) => {
       if (options.isEither && !reading.form.text(`${name}Fr`) && reading.form.text(`${name}En`)) {
         const en = await parts.read(`${name}En`, reading);

@@ -20,6 +20,8 @@ export interface UploadRefusal {
   /** The form field, or null when the whole body is refused. */
   readonly field: string | null;
   readonly code: FileRefusal | 'TOO_MANY_FILES' | 'FORM_UNREADABLE';
+  /** The field whose text is over a megabyte. `texts` holds its beginning. */
+  readonly cutField?: string;
   /** The type was refused, and the file is a zip or another archive. */
   readonly isArchive?: true;
   /** The type was refused, and the file is a HEIC or TIFF picture, which this field would take once converted. */
@@ -140,8 +142,8 @@ class Reading {
     // preservePath: a name with a path in it is refused by name, not quietly shortened.
     const parser = new Busboy({ headers, limits, preservePath: true });
     parser.on('field', (name, value, _, cut) => {
-      if (cut) this.#refusals.push({ field: null, code: 'FORM_UNREADABLE' });
-      else this.#texts.append(name, value);
+      if (cut) this.#refusals.push({ field: null, code: 'FORM_UNREADABLE', cutField: name });
+      this.#texts.append(name, value);
     });
     for (const limit of ['fieldsLimit', 'filesLimit', 'partsLimit'] as const)
       parser.on(limit, () => this.#refusals.push({ field: null, code: 'FORM_UNREADABLE' }));

@@ -1,7 +1,8 @@
 // Stores a draft while it is typed. See "Drafts" in docs/reference/forms.md.
+
 import type { Said } from '../base/i18n.ts';
 import { newId } from '../base/ids.ts';
-import type { Result } from '../base/result.ts';
+import { type Result, refuse } from '../base/result.ts';
 import { formatHour } from '../dates/instant.ts';
 import { json } from '../http/answers.ts';
 import type { Form } from '../http/form.ts';
@@ -15,7 +16,7 @@ import { asTexts, type FormSpec } from './form-spec.ts';
 import { conflictOf, versionField, versionOf } from './form-version.ts';
 import { ownUnanswered, unansweredField, wholeTexts } from './last-save.ts';
 import { fieldsOf, type Question } from './questions.tsx';
-import { typedTexts } from './typed-answers.ts';
+import { overlongAnswers, typedTexts } from './typed-answers.ts';
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -129,7 +130,9 @@ async function save<Thing>(
   // Answers that are gone may mean that the draft was filed or deleted: it is not started again unasked.
   if (conflict && (conflict.disputed.length > 0 || conflict.taken.some((name) => !saved[name])))
     return autosaveConflict(visit);
-  const done = await autosave.save(visit, thing, conflict?.merged ?? typed);
+  const overlong = overlongAnswers(typed, fields, spec);
+  const done =
+    overlong.length > 0 ? refuse(...overlong) : await autosave.save(visit, thing, conflict?.merged ?? typed);
   if (!done.ok) {
     if (done.refusals.map(codeOf).includes('STALE')) return answerStale(draft, visit);
     const faults = faultsOf(done.refusals, draft.refusals, { lang, fields, values: typed });

@@ -7,7 +7,7 @@ import { type FileFields, isMultipart } from '../files/multipart.ts';
 import { readPdfFault } from '../files/pdf-fault.ts';
 import { json, redirect } from '../http/answers.ts';
 import { backgroundHeader } from '../http/background-header.ts';
-import { type Form, type FormState, formOf } from '../http/form.ts';
+import { type Form, type FormState, formOf, withStoredTexts } from '../http/form.ts';
 import { markSaved, replaceConfirmation } from '../http/just-saved.ts';
 import { retrySentence, secondsUntil } from '../http/retry.ts';
 import { Stop } from '../http/stop.ts';
@@ -30,7 +30,13 @@ import type { Mails } from './mailed.ts';
 import { formWords } from './messages.ts';
 import { withRefusedForm } from './page-forms.tsx';
 import { fieldsOf, type Question } from './questions.tsx';
-import { ambiguousAnswers, typedTexts, withStandardDates } from './typed-answers.ts';
+import {
+  ambiguousAnswers,
+  overlongAnswers,
+  statedLimit,
+  typedTexts,
+  withStandardDates,
+} from './typed-answers.ts';
 import { uploadedForms } from './uploaded-form.ts';
 
 const faultsShownMax = 1000;
@@ -161,7 +167,14 @@ async function receiveUpload<Thing, Done>(
   const read = await readUploadWithPapers(visit.request, fields, texts);
   const secrets = new Map(Object.keys(fields).map((name) => [name, takeSecret(texts, name)]));
   const posted = formOf(texts, visit.lang);
-  if (!read.ok) return refuse({ ...submission, posted }, read.refusals, posted);
+  if (!read.ok) {
+    const asked = fieldsOf(declaration.form(visit, thing).questions, visit.lang);
+    const refusals = read.refusals.map((one) => {
+      const cut = asked.find(({ name }) => name === one.cutField);
+      return cut ? { field: cut.name, code: 'TOO_LONG', text: String(statedLimit(cut)) } : one;
+    });
+    return refuse({ ...submission, posted }, refusals, posted);
+  }
   const uploads = new Map(Object.keys(fields).map((name) => [name, read.value.files(name)]));
   try {
     const gone: FormRefusal<string>[] = [];
@@ -288,20 +301,20 @@ async function answer<Thing, Done>(
   const current = { ...submission, thing };
   const spec = declaration.form(visit, thing);
   const fields = fieldsOf(spec.questions, lang);
-  const form = withStandardDates(posted, fields, lang);
+  const isDraft = autosaves(declaration, thing);
+  // A draft holds texts that nothing has checked.
+  const form = withStoredTexts(withStandardDates(posted, fields, lang), isDraft ? {} : asTexts(spec.saved));
   if (files.length === 0 && holdsText(form, fields)) noteTypedTexts(visit);
   const merged = edit && !edit.followsOwnEdit && mergedWithSaved(spec, form, version, lang);
   if (merged) return drawAgain(current, spec, merged, 409);
-  const isDraft = Boolean(autosaves(declaration, thing));
-  const ambiguous = ambiguousAnswers(form, fields, {
-    lang,
-    isDraft,
-    shown: { ...spec.values, ...spec.saved },
-  });
-  if (ambiguous.length > 0) {
+  const unfit = [
+    ...overlongAnswers(form.values, fields, spec),
+    ...ambiguousAnswers(form, fields, { lang, isDraft, shown: { ...spec.values, ...spec.saved } }),
+  ];
+  if (unfit.length > 0) {
     const others = await refusalsBeforeWrite(current, { form, files, otherFiles, once });
     const named = new Set(others.map((one) => (typeof one === 'string' ? null : one.field)));
-    return refuse(current, [...ambiguous.filter((one) => !named.has(one.field)), ...others], form);
+    return refuse(current, [...unfit.filter((one) => !named.has(one.field)), ...others], form);
   }
   let done: Awaited<ReturnType<typeof declaration.act>>;
   try {

@@ -8,7 +8,6 @@ export function showLength(field: Element, length: number): void {
   if (!line || !count || !warning) return;
   const rich = field.closest<HTMLElement>('[data-rich-text]');
   const limit = Number(rich?.dataset['limit'] ?? line.dataset['limit']);
-  if (limit === Infinity) return;
   count.textContent = lengthWords.count[pageLang()](length, limit);
   // A screen reader says this part when it changes, so it holds no number.
   const over = length > limit ? ` ${lengthWords.over[pageLang()]}` : '';

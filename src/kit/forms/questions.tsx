@@ -19,6 +19,8 @@ export type Question = {
   readonly maxlength?: number;
   /** A length that is shown and counted while writing. The browser cuts nothing. For Markdown, `maxlength` does the same. */
   readonly limit?: number;
+  /** A length that only a refusal names. It is needed to go above `textCeilings`. */
+  readonly lengthMax?: number;
   readonly width?: 'short' | 'medium';
   readonly autocomplete?: string;
   /** The `data-` attributes of a `text` field, for a script. */
@@ -269,8 +271,7 @@ function lengthOf(
 ): Pick<FieldProps, 'limit'> & { maxlength?: number } {
   const most = limit ?? (markdown ? maxlength : undefined);
   if (most === undefined) return { maxlength };
-  // The page may give the editor a limit that the field does not have.
-  return { limit: { most, text: most === Infinity ? '' : lengthWords.limit[lang](most) } };
+  return { limit: { most, text: lengthWords.limit[lang](most) } };
 }
 
 /** `kit/editor` fills the element. Without scripts, the marks are typed by hand. */
@@ -324,7 +325,13 @@ function bothLanguages(question: Question, lang: Lang): Question[] {
       name: `${question.name}Fr`,
       label: `${question.label}, ${w.inFrench}`,
     },
-    { ...shape, name: `${question.name}En`, label: `${question.label}, ${w.inEnglish}`, optional: true },
+    {
+      ...shape,
+      name: `${question.name}En`,
+      label: `${question.label}, ${w.inEnglish}`,
+      optional: true,
+      lengthMax: question.lengthMax ?? question.maxlength,
+    },
   ];
 }
 

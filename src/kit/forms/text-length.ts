@@ -1,5 +1,8 @@
 import { visibleLength } from '../formats/rich-text.ts';
 
+/** No field takes more characters, unless it declares a higher limit. `pasted` is such a limit, for a whole table or file. */
+export const textCeilings = { line: 5000, long: 100_000, pasted: 1_000_000 } as const;
+
 /** The database takes no longer explanatory note. */
 const sourceMax = 50_000;
 

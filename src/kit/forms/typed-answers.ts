@@ -3,9 +3,12 @@ import { bareAddress } from '../base/pasted-address.ts';
 import { standardDate } from '../dates/parse-date.ts';
 import { parseHour } from '../dates/parse-hour.ts';
 import { type Form, formOf } from '../http/form.ts';
+import type { Objection } from '../http/objection.ts';
 import { ambiguityIn } from '../tables/ambiguity.ts';
+import { asTexts, type FormContent } from './form-spec.ts';
 import { versionField } from './form-version.ts';
 import type { Question } from './questions.tsx';
+import { textCeilings } from './text-length.ts';
 
 /**
  * The form as actions read it: dates as YYYY-MM-DD (or YYYY-MM, or YYYY), hours as HH:MM, and e-mail addresses without their name.
@@ -55,5 +58,34 @@ export function ambiguousAnswers(
     // A threshold's box takes a number or a date.
     if (!isDraft && ambiguityIn('date', text, lang)) return { field: name, code: 'DATE_INVALID' };
     return ambiguityIn('number', text, lang) ? { field: name, code: 'NUMBER_AMBIGUOUS' } : [];
+  });
+}
+
+/** Null for a field in which nothing is typed. */
+function ceilingOf({ kind }: Question): number | null {
+  if (['hidden', 'files', 'tick', 'ticks', 'radio', 'choice', 'picker'].includes(kind)) return null;
+  return kind === 'long' ? textCeilings.long : textCeilings.line;
+}
+
+/** The limit that a refusal names. */
+export function statedLimit(field: Question): number {
+  const limits = [field.lengthMax, field.limit, field.maxlength];
+  return limits.find(Number.isFinite) ?? ceilingOf(field) ?? textCeilings.line;
+}
+
+/**
+ * The texts that are over both their own limit and the ceiling of their kind, unless the page showed them. Below the ceiling, a
+ * field's own limit is its reader's to check: a draft may run over it, and Markdown is counted without its marks.
+ */
+export function overlongAnswers(
+  typed: Form['values'],
+  fields: readonly Question[],
+  { values, saved }: FormContent,
+): Objection<'TOO_LONG'>[] {
+  return fields.flatMap((field) => {
+    const [text, ceiling] = [typed[field.name] ?? '', ceilingOf(field)];
+    if (ceiling === null || text.length <= Math.max(ceiling, statedLimit(field))) return [];
+    if ([values, saved].some((shown) => asTexts(shown)[field.name]?.trim() === text.trim())) return [];
+    return { field: field.name, code: 'TOO_LONG', text: String(statedLimit(field)), characters: text.length };
   });
 }

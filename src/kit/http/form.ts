@@ -16,6 +16,15 @@ export interface Form {
   text(name: string): string;
   all(name: string): readonly string[];
   readonly values: Readonly<Record<string, string>>;
+  /** Whether this answer is the text that the record holds, which an earlier limit may have allowed. */
+  readonly isStored?: (name: string) => boolean;
+}
+
+export function withStoredTexts(
+  form: Form,
+  stored: Readonly<Record<string, string | null | undefined>>,
+): Form {
+  return { ...form, isStored: (name) => stored[name]?.replaceAll('\r\n', '\n').trim() === form.text(name) };
 }
 
 /** A picture that the server kept for a file field. The check box named `box` sends its secret back. */

@@ -78,8 +78,8 @@ export const frameWords = {
     en: 'This action is not available from this link.',
   },
   BODY_TOO_LARGE: {
-    fr: 'Votre envoi est trop volumineux. Rien n’a été enregistré. Réduisez sa taille, puis recommencez.',
-    en: 'Your submission is too large. Nothing was saved. Reduce its size and try again.',
+    fr: 'Votre envoi est trop volumineux : un formulaire contient 1 Mo de texte au plus. Rien n’a été enregistré. Revenez en arrière, et raccourcissez votre texte.',
+    en: 'Your submission is too large: a form holds 1 MB of text at most. Nothing was saved. Go back and shorten your text.',
   },
   BODY_UNREADABLE: {
     fr: 'Le formulaire envoyé est illisible. Rien n’a été enregistré ; revenez en arrière et recommencez.',

@@ -1,4 +1,5 @@
 // The addresses of an import whose file names people. No copy of the file is stored: it travels in the page's form.
+
 import { deflateSync, inflateSync } from 'node:zlib';
 import { inLang } from '../base/i18n.ts';
 import { newId } from '../base/ids.ts';
@@ -8,6 +9,7 @@ import { actScreens } from '../forms/act-screens.tsx';
 import { codeOf, type FormRefusal, faultsOf } from '../forms/faults.ts';
 import { idempotencyKey } from '../forms/idempotency-key.tsx';
 import { fieldsOf } from '../forms/questions.tsx';
+import { textCeilings } from '../forms/text-length.ts';
 import { redirect } from '../http/answers.ts';
 import { type Form, formOf } from '../http/form.ts';
 import type { Gate, Route } from '../http/route.ts';
@@ -119,7 +121,15 @@ function uploadForm<Place, Item, Event>(spec: UnstoredImportSpec<Place, Item, Ev
             ...(spec.takesPaste && { optional: true }),
           },
           ...(spec.takesPaste
-            ? [{ kind: 'long', name: 'pasted', label: w.paste, optional: true } as const]
+            ? [
+                {
+                  kind: 'long',
+                  name: 'pasted',
+                  label: w.paste,
+                  optional: true,
+                  lengthMax: textCeilings.pasted,
+                } as const,
+              ]
             : []),
           ...(shown.questions ?? []),
         ],

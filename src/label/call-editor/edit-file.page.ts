@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
+import { textCeilings } from '#kit/forms/text-length.ts';
 import { jsonText } from '#kit/http/answers.ts';
 import { inReadingOrder } from '../calls/call-file.rules.ts';
 import { draftCallWords, publishCallWords } from '../calls/editor.messages.ts';
@@ -20,7 +21,9 @@ export const draftFileForm = actScreens({
       crumbs: draftCrumbs(lang, draft),
       hidden: { version: String(draft.version) },
       values: { file: jsonText(inReadingOrder(draft.file)) },
-      questions: [{ kind: 'long', name: 'file', label: w.fileField, lines: 30 }],
+      questions: [
+        { kind: 'long', name: 'file', lengthMax: textCeilings.pasted, label: w.fileField, lines: 30 },
+      ],
       button: w.replace,
     };
   },

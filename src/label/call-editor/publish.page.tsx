@@ -1,6 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
+import { textCeilings } from '#kit/forms/text-length.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
@@ -38,7 +39,16 @@ const publication = declareForm<Shown, never, string | Shown>({
     return {
       path: '/appels/nouveau',
       values: { file: text },
-      questions: [{ kind: 'long', name: 'file', label: w.file, hint: w.fileHint, lines: 24 }],
+      questions: [
+        {
+          kind: 'long',
+          name: 'file',
+          lengthMax: textCeilings.pasted,
+          label: w.file,
+          hint: w.fileHint,
+          lines: 24,
+        },
+      ],
       button: [
         { label: w.check, name: 'act', value: 'check' },
         { label: w.publish, kind: 'secondary', name: 'act', value: 'publish' },

@@ -45,7 +45,7 @@ export function invitationFields({ suggestions, slugOf }: Directory): FormField<
       .choice(l.lang, { fr: l.langFr, en: l.langEn }, { width: 'medium', prompt: false })
       .codes({ default: 'LANG_REQUIRED' }),
     actor: ask
-      .text(l.inviteActor, { hint: l.inviteActorHint, data: suggestions, max: Infinity })
+      .text(l.inviteActor, { hint: l.inviteActorHint, data: suggestions, max: 2000 })
       .map(async (typed) => (await slugOf(typed)).toLowerCase())
       .check((slug) => !/^[a-z0-9-]{1,120}$/.test(slug) && 'ACTOR_INVALID')
       .optional(),

@@ -1,6 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { textCeilings } from '#kit/forms/text-length.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { isMapOnline } from '../places/ground.queries.ts';
 import { locateActors } from './addresses.actions.ts';
@@ -37,7 +38,14 @@ export const addressesForm: ActScreens = actScreens<
         />
       ),
       questions: [
-        { kind: 'long', name: 'addresses', lines: 10, label: w.addresses, hint: w.hint(addressLinesMax) },
+        {
+          kind: 'long',
+          name: 'addresses',
+          lengthMax: textCeilings.pasted,
+          lines: 10,
+          label: w.addresses,
+          hint: w.hint(addressLinesMax),
+        },
       ],
       button: w.button,
     };

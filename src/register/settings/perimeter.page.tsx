@@ -4,6 +4,7 @@ import { isId } from '#kit/base/ids.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { may } from '#kit/context/viewer.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { textCeilings } from '#kit/forms/text-length.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
@@ -152,6 +153,7 @@ export const perimeterForm: ActScreens = actScreens({
       {
         kind: 'long',
         name: 'perimeter',
+        lengthMax: textCeilings.pasted,
         lines: 8,
         label: settingsWords.places[lang],
         hint: perimeterHint[lang],

@@ -19,7 +19,7 @@ const mainFields: readonly CorrectableField[] = ['name', 'summary_fr', 'summary_
 /** `readPageEdit` checks the answer. */
 function valueQuestion(field: CorrectableField, hint?: Said | string): FormField<string> {
   const { label, vocabulary, long, type } = shippedFields[field];
-  const look = { hint, autocomplete: 'off', max: Infinity };
+  const look = { hint, autocomplete: 'off' };
   const prompt = addsUp(field) ? claimWords.unchanged : undefined;
   const asked: FormField<string> = vocabulary
     ? ask.choice(label, vocabulary, { hint, ...(prompt && { prompt }) })
@@ -91,5 +91,5 @@ export function pageFields(
 }
 
 export function reasonField(label: Said): FormField<string> {
-  return ask.long(label, { hint: claimWords.reasonHint, lines: 2, max: Infinity }).optional().asText();
+  return ask.long(label, { hint: claimWords.reasonHint, lines: 2 }).optional().asText();
 }

@@ -130,7 +130,7 @@ async function draftOf(
   current: PostRecord | null,
   input: PostInput,
 ): Promise<Result<PostDraft, Objection<string>>> {
-  const read = await readAsForm(request, newsFields, textsOf(current, input));
+  const read = await readAsForm(request, newsFields, textsOf(current, input), textsOf(current, {}));
   return read.ok ? ok({ ...read.value, once: crypto.randomUUID() }) : read;
 }
 

@@ -216,6 +216,31 @@ export const peopleMax = 60;
 /** The most PDF files of one of the team's pages. */
 export const documentsMax = 20;
 
+/** The characters of a post, or of an added page's first text, in each language. */
+export const postTextMax = 50_000;
+
+/** What one page may hold. Each save stores it whole, and a visitor's first view sets all its texts. */
+const pageLimits = { sections: 50, characters: 150_000 } as const;
+
+/** Refuses an edit that takes a page over a limit, or further over it. */
+export function pageSizeFault(
+  before: PageContent,
+  after: PageContent,
+): {
+  readonly field: null;
+  readonly code: 'TOO_MANY_SECTIONS' | 'PAGE_TOO_LONG';
+  readonly text: string;
+} | null {
+  if (after.sections.length > Math.max(pageLimits.sections, before.sections.length))
+    return { field: null, code: 'TOO_MANY_SECTIONS', text: String(pageLimits.sections) };
+  const isOver = (['fr', 'en'] as const).some((lang) => {
+    const lengthOf = ({ sections }: PageContent): number =>
+      sections.reduce((sum, one) => sum + (one.text?.[lang].length ?? 0), 0);
+    return lengthOf(after) > Math.max(pageLimits.characters, lengthOf(before));
+  });
+  return isOver ? { field: null, code: 'PAGE_TOO_LONG', text: String(pageLimits.characters) } : null;
+}
+
 /** Stands for the heading where a section's id is expected. */
 export const headingId = 'en-tete';
 

@@ -24,6 +24,14 @@ export const siteRefusals = {
     en: '“{text}” is not a web address. Paste the link to your page.',
   },
   TOO_MANY_LINKS: { fr: 'Saisissez {text} liens au plus.', en: 'Enter {text} links or fewer.' },
+  TOO_MANY_SECTIONS: {
+    fr: 'Une page a {text} sections au plus. Retirez-en une, ou créez une autre page.',
+    en: 'A page has {text} sections at most. Remove one, or create another page.',
+  },
+  PAGE_TOO_LONG: {
+    fr: 'Les textes d’une page comptent {text} caractères au plus. Raccourcissez-les, ou créez une autre page.',
+    en: 'The texts of a page have {text} characters at most. Shorten them, or create another page.',
+  },
   ACTOR_UNKNOWN: {
     fr: 'Introuvable dans l’annuaire : {text}. Collez le lien de la page.',
     en: 'Not found in the directory: {text}. Paste the link to the page.',

@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { isId } from '#kit/base/ids.ts';
-import { ok, type Result } from '#kit/base/result.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { isOffered } from '#kit/context/areas.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
@@ -10,7 +10,14 @@ import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { requireEditor, type SaveRefusal } from '../core/editor.actions.ts';
 import { versionField } from '../core/fields.component.ts';
-import { headingId, type PageContent, type PageName, pages, placeOf } from '../core/page.rules.ts';
+import {
+  headingId,
+  type PageContent,
+  type PageName,
+  pageSizeFault,
+  pages,
+  placeOf,
+} from '../core/page.rules.ts';
 import { pageVerbs } from '../core/permissions.ts';
 import { canEdit } from '../core/scope.page.ts';
 import { siteFrame, siteState } from '../core/site.queries.ts';
@@ -92,7 +99,9 @@ export async function saveEdit(
   content: PageContent,
   { values: { saving }, once }: Submitted<{ readonly saving: number }>,
   part: string | undefined = params['section'],
-): Promise<Result<string, SaveRefusal>> {
+): Promise<Result<string, SaveRefusal | NonNullable<ReturnType<typeof pageSizeFault>>>> {
+  const tooLarge = pageSizeFault(page.content, content);
+  if (tooLarge) return refuse(tooLarge);
   const partOf = ({ heading, sections }: PageContent): unknown =>
     part === headingId ? heading : sections.find((one) => one.id === part);
   const isUntouched =

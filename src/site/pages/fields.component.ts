@@ -1,4 +1,5 @@
 // The fields of a page's heading and of its sections.
+
 import type { Mark } from '#evidence/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
@@ -23,6 +24,7 @@ import {
   type PageHeading,
   type PageLink,
   peopleMax,
+  postTextMax,
   type Section,
   type SectionItem,
   type SectionKind,
@@ -221,8 +223,7 @@ export function sectionFields(
     hint: w.textHint,
     lines: isWritten(kind) ? 10 : 3,
     markdown: true,
-    // An added page's text had no limit in release 0.9.
-    max: section.id === postSectionIds.text ? Infinity : 20_000,
+    max: section.id === postSectionIds.text ? postTextMax : 20_000,
   });
   const actors = actorsField(visit, section);
   const slug = ask.choice(w.shownIndicator, indicators, { prompt: formWords.choose });

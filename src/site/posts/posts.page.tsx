@@ -29,6 +29,7 @@ import { editorWords } from '../core/editor.messages.ts';
 import { dateField, urlField, versionField } from '../core/fields.component.ts';
 import { LinksTo } from '../core/links.component.tsx';
 import { withLinksChecked } from '../core/links.queries.ts';
+import { postTextMax } from '../core/page.rules.ts';
 import { postVerb } from '../core/permissions.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
 import { canEdit, movedTo } from '../core/scope.page.ts';
@@ -252,7 +253,7 @@ export const showFeed: Screen = async (visit) => {
 
 const sourceFields = ask.group({
   title: ask
-    .text(siteWords.sourceTitle, { max: Infinity })
+    .text(siteWords.sourceTitle, { max: 500 })
     .codes({ REQUIRED: 'SOURCE_INCOMPLETE' })
     .named('sourceTitle'),
   url: urlField(siteWords.sourceUrl).named('sourceUrl').or(''),
@@ -264,13 +265,13 @@ type Texts = Pick<PostDraft, 'titleFr' | 'bodyFr' | 'titleEn' | 'bodyEn'>;
 const textFields: Readonly<Record<keyof Texts, FormField<string>>> = {
   titleFr: ask.text(siteWords.titleFr, { max: 200 }).ifBlankRead('titleEn'),
   bodyFr: ask
-    .markdown(siteWords.bodyFr, { hint: siteWords.paragraphs, lines: 8, max: Infinity })
+    .markdown(siteWords.bodyFr, { hint: siteWords.paragraphs, lines: 8, max: postTextMax })
     .ifBlankRead('bodyEn'),
   ...ask.section(
     siteWords.english,
     {
       titleEn: ask.text(siteWords.titleEn, { max: 200 }).or(''),
-      bodyEn: ask.markdown(siteWords.bodyEn, { lines: 6, max: Infinity }).or(''),
+      bodyEn: ask.markdown(siteWords.bodyEn, { lines: 6, max: postTextMax }).or(''),
     },
     { folded: true, hint: siteWords.englishHint },
   ),
@@ -405,7 +406,7 @@ export const editPostScreens: ActScreens = fieldScreens({
 export const unpublishScreens: ActScreens = fieldScreens({
   load: async (visit) => found(await loadPost(visit)),
   fields: (_, post) => ({
-    reason: ask.text(siteWords.reason, { max: Infinity }).or('').askedIf(!post.publishAt),
+    reason: ask.text(siteWords.reason, { max: 2000 }).or('').askedIf(!post.publishAt),
   }),
   page: (visit, post) => {
     const w = inLang(siteWords, visit.lang);

@@ -11,7 +11,7 @@ import { type DifferenceBudget, differenceBudget, textDifference } from '../../c
 import { WordDifference } from '../../core/word-difference.component.tsx';
 import type { SavedAnswer } from '../draft.queries.ts';
 import { mergeWords } from './messages.ts';
-import { editableText, embedsOf } from './rules.ts';
+import { answerMax, editableText, embedsOf } from './rules.ts';
 
 /** What the writer was about to save. */
 export interface MyAnswer {
@@ -90,7 +90,17 @@ export function AnswerConflict(props: AnswerConflictProps): VNode {
           hidden,
           ...(isDisputed && !isShort && { folded: m.editWhole }),
           values: { text },
-          questions: [{ kind: 'long', markdown: true, name: 'text', label: w.merged, hint, lines: 14 }],
+          questions: [
+            {
+              kind: 'long',
+              markdown: true,
+              name: 'text',
+              lengthMax: answerMax,
+              label: w.merged,
+              hint,
+              lines: 14,
+            },
+          ],
           button: { label: w.keepMerged, name: 'act', value: 'save' },
         }}
       />

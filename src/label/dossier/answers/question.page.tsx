@@ -36,6 +36,7 @@ import { earlierAnswers } from './earlier.queries.ts';
 import { limitRefusals, reasonBesideText } from './messages.ts';
 import { questionOutline } from './outline.component.tsx';
 import {
+  answerMax,
   countedLimit,
   draftImages,
   editableText,
@@ -78,7 +79,8 @@ const answerFields = ask
       .check(
         (act) => !['', 'save', 'next', 'blank', 'insert', 'arrange', 'choose'].includes(act) && 'ACT_UNKNOWN',
       ),
-    text: ask.markdown(words.answer, { lines: 14, max: Infinity, isUntrimmed: true }).ifBlank(''),
+    // `limitFault` checks its length.
+    text: ask.markdown(words.answer, { lines: 14, max: answerMax }).asText({ isUntrimmed: true }).ifBlank(''),
     ready: ask
       .tick(words.ready, { hint: words.readyHint })
       .asText()
