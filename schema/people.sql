@@ -319,6 +319,7 @@ CREATE TABLE people.outbox_message (
   CHECK (state IN ('waiting', 'sending', 'sent', 'given_up')),
   CONSTRAINT outbox_sent_has_moment CHECK ((state = 'sent') = (sent_at IS NOT NULL))
 );
+CREATE INDEX outbox_about ON people.outbox_message USING gin (about jsonb_path_ops) WHERE about IS NOT NULL;
 CREATE INDEX outbox_age ON people.outbox_message (created_at);
 CREATE INDEX outbox_failed ON people.outbox_message (created_at) WHERE state <> 'sent' AND erased_at IS NULL AND (state = 'sending' OR last_error IS NOT NULL);
 CREATE INDEX outbox_in_doubt ON people.outbox_message (next_attempt_at) WHERE state = 'sending' OR failure = 'unconfirmed';

@@ -1158,7 +1158,7 @@ CREATE TABLE register.introduction (
   CHECK (contact_email = lower(contact_email)),
   CONSTRAINT introduction_decided CHECK (state = 'withdrawn' OR (state IN ('unconfirmed', 'waiting')) = (decided_at IS NULL)),
   CHECK (email = lower(email)),
-  CHECK (held IN ('approval', 'no_contact', 'company_limit', 'repeated')),
+  CHECK (held IN ('approval', 'no_contact', 'company_limit', 'repeated', 'undelivered')),
   CHECK (lang IN ('fr', 'en')),
   CHECK (state IN ('unconfirmed', 'waiting', 'forwarded', 'declined', 'withdrawn')),
   CHECK (team_outcome IN ('nothing', 'meeting', 'contract', 'investment')),

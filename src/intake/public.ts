@@ -105,7 +105,12 @@ export {
   waitsForTeam,
 } from './requests/rules.ts';
 export { type KnownIdentity, knownIdentity } from './sign-up/known.queries.ts';
-export { contactOf, pendingSignUps, signedUpOrganisations } from './sign-up/queries.ts';
+export {
+  contactOf,
+  pendingSignUps,
+  signedUpOrganisations,
+  undeliveredInvitations,
+} from './sign-up/queries.ts';
 export type { Unclaimed } from './sign-up/rules.ts';
 export {
   type Applicant,

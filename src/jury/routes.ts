@@ -22,7 +22,7 @@ const base = '/jurys/:kind/:call';
 /** Each kind says who manages a call, so the gate only asks for a sign-in. Anybody else gets "not found". */
 function managerRoutes(kinds: readonly CallKind[]): Route[] {
   const forms = managerForms(kinds);
-  const draw = (visit: Visit, managed: Managed): Response => showJury(visit, managed, forms);
+  const draw = (visit: Visit, managed: Managed): Promise<Response> => showJury(visit, managed, forms);
   const posts = Object.fromEntries(Object.entries(forms).map(([act, form]) => [act, form.postOn(draw)]));
   const application = applicationScreens(kinds);
   const shortlist = shortlistScreens(kinds);

@@ -52,7 +52,7 @@ export {
 export { letterheadPath } from './letterhead/rules.ts';
 export { signInLinkKind, unsubscribeLinkKind } from './links/kinds.rules.ts';
 export { hasSecret, isClosedLink, readLink } from './links/queries.ts';
-export { isLinkSecret, lifetimeMs, linkState } from './links/rules.ts';
+export { isLinkSecret, lifetimeMs, linkState, linkTopicName } from './links/rules.ts';
 export { mailboxOf } from './mail-status/mailbox.rules.ts';
 export {
   deadAmong,
@@ -97,7 +97,7 @@ export { hiddenLink } from './outbox/kept-text.rules.ts';
 export type { MailingDetails, SenderLook } from './outbox/look.queries.ts';
 export type { SentMailing } from './outbox/mailing.rules.ts';
 export type { DoubtfulLink } from './outbox/mailings/checks.rules.ts';
-export { languagesOf, type MessageState, messageStates, undeliveredAbout } from './outbox/queries.ts';
+export { languagesOf, type MessageState, messageStates } from './outbox/queries.ts';
 export type {
   MessageTemplate,
   NewsSource,
@@ -124,3 +124,4 @@ export { findViewers, mandatesInForce } from './sign-in/queries.ts';
 export { heldMailNotice } from './waiting-mail/held.queries.ts';
 export { lastSentMailing } from './waiting-mail/mailings.queries.ts';
 export { dropReasons, wasDropped } from './waiting-mail/rules.ts';
+export { neverArrives, undeliveredAbout } from './waiting-mail/undelivered.queries.ts';

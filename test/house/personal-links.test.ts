@@ -60,6 +60,7 @@ test('other code names the column of a link’s hash only to copy or to join it'
       'register/subscribers/actions.ts register/subscribers/writes.ts',
     'declares a kind whose column has another name': 'council/core/link-kind.rules.ts',
     'copies closed and used links into a restored backup': 'people/privacy/obligations.actions.ts',
+    'finds the mail that carried a link': 'intake/sign-up/queries.ts outreach/mission-survey/queries.ts',
     'asks whether a link was sent or used':
       'council/sittings/unconvened.queries.ts people/mandates/holders.queries.ts',
   });

@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import { dropReasons, hasSecret, unsubscribedAmong } from '#people/public.ts';
+import { dropReasons, hasSecret, neverArrives, unsubscribedAmong } from '#people/public.ts';
 import type { Reader } from '../core/queries.ts';
 import { eventInvitationLinkKind } from './link-kind.rules.ts';
 import type { Guest, Invitee } from './rules.ts';
@@ -11,7 +11,7 @@ const registrationState = sql`(select state from events.registration as r
   where r.event_id = i.event_id and r.email = i.email and r.state <> 'removed' order by r.state = 'cancelled' limit 1)`;
 
 const columns = sql`i.id, i.email, i.name, i.organisation, i.at, coalesce(${registrationState},
-  (select 'failed' from people.outbox_message where id = i.message_id and state = 'given_up'), 'none') as answer`;
+  (select 'failed' from people.outbox_message as m where m.id = i.message_id and ${neverArrives}), 'none') as answer`;
 
 const wasDropped = sql`exists (select from people.outbox_message
   where id = message_id and failure = any(${dropReasons}::text[]))`;

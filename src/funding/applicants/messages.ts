@@ -22,6 +22,7 @@ export const applicantWords = {
   companyTeam: { fr: 'Retirer une personne ou passer la main', en: 'Remove somebody or hand over' },
   members: { fr: 'Membres et invitations', en: 'Members and invitations' },
   pending: { fr: 'Invitation en attente', en: 'Invitation pending' },
+  undelivered: { fr: 'Invitation non distribuée', en: 'Invitation not delivered' },
   action: { fr: 'Action', en: 'Action' },
   remove: { fr: 'Retirer', en: 'Remove' },
   removed: {

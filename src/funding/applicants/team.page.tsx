@@ -1,5 +1,5 @@
 import { inviteeFields } from '#intake/parts.tsx';
-import { type Invitee, pendingSignUps } from '#intake/public.ts';
+import { type Invitee, pendingSignUps, undeliveredInvitations } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { present } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
@@ -106,6 +106,7 @@ export const showTeam: Screen = async (visit) => {
       isRemovable: true,
     })),
   ];
+  const undelivered = await undeliveredInvitations(ctx, organisationId);
   const isDrafting =
     (await findDraft(ctx, call, organisationId)) &&
     (await deadlineFor(actionContextOf(visit), call, organisationId)) !== false;
@@ -134,8 +135,8 @@ export const showTeam: Screen = async (visit) => {
                 <>
                   {one.name}{' '}
                   {one.isPending && (
-                    <span class="badge" data-tone="todo">
-                      {w.pending}
+                    <span class="badge" data-tone={undelivered.has(one.id) ? 'error' : 'todo'}>
+                      {undelivered.has(one.id) ? w.undelivered : w.pending}
                     </span>
                   )}
                 </>

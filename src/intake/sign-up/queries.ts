@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { savedLetterhead } from '#people/public.ts';
+import { linkTopicName, savedLetterhead, undeliveredAbout } from '#people/public.ts';
+import { signUpLinkKind } from './link-kind.rules.ts';
 import type { CallContact, SignUp, SignUpCall } from './rules.ts';
 import type { SignUpTables } from './tables.ts';
 
@@ -19,6 +20,21 @@ export function pendingSignUps(
     .where('expires_at', '>', ctx.now())
     .orderBy('id')
     .execute();
+}
+
+/** The ids of the organisation's invitations whose mail will not arrive. */
+export async function undeliveredInvitations(
+  ctx: Pick<Ctx, 'db'>,
+  organisationId: string,
+): Promise<Set<string>> {
+  const { rows } = await sql<{ id: string; hash: string }>`select id, token_hash as hash from intake.sign_up
+    where organisation_id = ${organisationId} and token_hash is not null`.execute(ctx.db);
+  const failed = await undeliveredAbout(
+    ctx,
+    linkTopicName(signUpLinkKind),
+    rows.map((row) => row.hash),
+  );
+  return new Set(rows.flatMap((row) => (failed.has(row.hash) ? row.id : [])));
 }
 
 export interface SignedUp {

@@ -11,6 +11,7 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { undeliveredAbout } from '#people/public.ts';
 import {
   criteriaIn,
   currentAssignments,
@@ -28,6 +29,7 @@ import { overviewOf } from '../overview/rules.ts';
 import { ReviewStageCounts } from '../overview/stages.component.tsx';
 import { juryFrame, type Managed } from '../panels/access.page.ts';
 import { InvitedNotice } from '../panels/invitations.component.tsx';
+import { jurorTopicName } from '../panels/mail.rules.ts';
 import { juryWords } from '../panels/messages.ts';
 import { planOf } from '../panels/plan.rules.ts';
 import { AbstentionNotice, reviewCountText } from '../ranking/abstentions.component.tsx';
@@ -46,10 +48,16 @@ interface Props {
   readonly forms: ManagerForms;
 }
 
-const tones = { invited: 'todo', ready: 'info', scoringNow: 'info', finished: 'success' } as const;
+const tones = {
+  invited: 'todo',
+  undelivered: 'error',
+  ready: 'info',
+  scoringNow: 'info',
+  finished: 'success',
+} as const;
 
-function stateOf({ promisedAt }: Juror, tasks: readonly Task[]): keyof typeof tones {
-  if (promisedAt === null) return 'invited';
+function stateOf({ promisedAt }: Juror, tasks: readonly Task[], isUndelivered: boolean): keyof typeof tones {
+  if (promisedAt === null) return isUndelivered ? 'undelivered' : 'invited';
   if (tasks.every((one) => one.state === 'to_score')) return 'ready';
   return tasks.some(isPending) ? 'scoringNow' : 'finished';
 }
@@ -77,11 +85,13 @@ function JurorActions({ visit, jury, forms, juror }: Props & { readonly juror: J
   );
 }
 
-function Jurors(props: Props): VNode {
-  const { visit, jury, forms } = props;
+function Jurors(props: Props & { readonly undelivered: ReadonlyMap<string, Date> }): VNode {
+  const { visit, jury, forms, undelivered } = props;
   const { lang } = visit;
   const w = inLang(setupWords, lang);
   const tasksOf = tasksByJuror(jury);
+  const shownState = (one: Juror): keyof typeof tones =>
+    stateOf(one, tasksOf(one.id), undelivered.has(one.id));
   return (
     <section>
       <h2 id="jures">{w.jurors}</h2>
@@ -103,8 +113,8 @@ function Jurors(props: Props): VNode {
             head: juryWords.state[lang],
             cell: (one) => (
               <>
-                <span class="badge" data-tone={tones[stateOf(one, tasksOf(one.id))]}>
-                  {w[stateOf(one, tasksOf(one.id))]}
+                <span class="badge" data-tone={tones[shownState(one)]}>
+                  {w[shownState(one)]}
                 </span>
                 {one.remindedOn && (
                   <p class="muted">{worded(setupWords.remindedOn, { day: one.remindedOn }, lang)}</p>
@@ -178,7 +188,11 @@ function Notices({ visit, jury, forms }: Props): VNode {
 }
 
 /** GET /jurys/:kind/:call: one form until the jury exists, then its jurors, its grid and its conflicts. */
-export function showJury(visit: Visit, { call, jury }: Managed, forms: ManagerForms): Response {
+export async function showJury(
+  visit: Visit,
+  { call, jury }: Managed,
+  forms: ManagerForms,
+): Promise<Response> {
   const { lang } = visit;
   const w = inLang(setupWords, lang);
   const thing = { call, jury };
@@ -199,6 +213,8 @@ export function showJury(visit: Visit, { call, jury }: Managed, forms: ManagerFo
   const props = { visit, jury, forms };
   const Reminder = reminderOf(visit, forms);
   const overview = overviewOf(jury);
+  const silent = seatedJurors(jury).flatMap((one) => (one.promisedAt === null ? one.id : []));
+  const undelivered = await undeliveredAbout(visit.ctx, jurorTopicName, silent);
   const { closedAt } = jury.panel;
   return page(visit, {
     ...frame,
@@ -226,7 +242,7 @@ export function showJury(visit: Visit, { call, jury }: Managed, forms: ManagerFo
             )}
           </div>
         </JuryCards>
-        <Jurors {...props} />
+        <Jurors {...props} undelivered={undelivered} />
         <GridSummary {...props} />
         <Conflicts visit={visit} jury={jury} />
       </>

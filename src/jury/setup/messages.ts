@@ -82,6 +82,7 @@ export const setupWords = {
     en: 'If applications are spread, new jurors take a share of those that have not been started.',
   },
   invited: { fr: 'Invité', en: 'Invited' },
+  undelivered: { fr: 'Invitation non distribuée', en: 'Invitation not delivered' },
   scoringNow: { fr: 'En cours', en: 'In progress' },
   ready: { fr: 'A accepté', en: 'Accepted' },
   finished: { fr: 'A tout noté', en: 'Finished' },

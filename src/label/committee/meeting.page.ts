@@ -13,7 +13,7 @@ import { officePermissions } from '../core/office.permissions.ts';
 import { outsideAdviceWords } from '../core/outside-advice.messages.ts';
 import { selectionStepNames } from '../core/selection.messages.ts';
 import { activeConflicts } from '../jury/jury.queries.ts';
-import { sessionDesk } from '../jury/session-detail.queries.ts';
+import { isSeated, sessionDesk } from '../jury/session-detail.queries.ts';
 import { briefingPath, meetingKind, sessionSubject } from '../jury/session-slug.rules.ts';
 import { findJury, type ReviewedJurySession } from '../jury/sessions.queries.ts';
 import { worstVerdict } from '../model/label-request.rules.ts';
@@ -99,7 +99,7 @@ async function meetingJury(
         id: expert.id,
         name: expert.name || '–',
         hasName: Boolean(expert.name),
-        isSeated: state === 'invited' || state === 'accepted',
+        isSeated: isSeated(state),
       })),
     applications: dossiers.map((one) => ({
       id: one.id,

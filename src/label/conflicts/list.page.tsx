@@ -13,7 +13,7 @@ import { recomputeConflicts } from '../jury/conflict-refresh.actions.ts';
 import { candidatureIdentities } from '../jury/identities.queries.ts';
 import { juryRefusals, juryWords } from '../jury/messages.ts';
 import { reasonForm } from '../jury/reason-form.page.ts';
-import { type SessionDesk, sessionDesk } from '../jury/session-detail.queries.ts';
+import { isSeated, type SessionDesk, sessionDesk } from '../jury/session-detail.queries.ts';
 import { findSession } from '../jury/sessions.queries.ts';
 import { imposeConflict, liftConflict } from './actions.ts';
 import { conflictRefusals, conflictWords } from './messages.ts';
@@ -163,7 +163,7 @@ function searchWarnings(
   const without = (key: 'sirens' | 'territories'): string[] =>
     dossiers.filter((one) => !identities.get(one.candidatureId)?.[key].length).map((one) => one.title[lang]);
   const unplaced = experts
-    .filter(({ state, expert }) => ['invited', 'accepted'].includes(state) && expert.territories.length === 0)
+    .filter(({ state, expert }) => isSeated(state) && expert.territories.length === 0)
     .map(({ expert }) => expert.name ?? '–');
   return [
     { names: without('territories'), warning: w.unknownPlace },

@@ -76,11 +76,7 @@ export async function inviteExpert(
         })
         .execute();
       const message = juryMessage('invite', toldSession(session), publicUrl);
-      await addMessage(
-        tx,
-        { recipient: address, ...message, about: mailAbout(expertInvitedTopic, session.id) },
-        at,
-      );
+      await addMessage(tx, { recipient: address, ...message, about: mailAbout(expertInvitedTopic, id) }, at);
       return ok(null);
     },
     constraints: { jury_invitation_once: 'ALREADY_INVITED' },

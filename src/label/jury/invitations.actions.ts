@@ -37,7 +37,8 @@ export function invitePasted(
       const held = { db: readOnly(tx), now: ctx.now };
       const session = present(await findSession(held, slug), 'a held session exists');
       const experts = new Set((await holdersOf(held, 'expert')).map((one) => one.id));
-      const [recipients, duplicateIds]: [string[], string[]] = [[], []];
+      const recipients: { recipient: string; id: string }[] = [];
+      const duplicateIds: string[] = [];
       events.push({ event: 'session.experts_invited', subject: `label/session/${session.id}` });
       for (const { email, name } of pasted.people) {
         const personId = await enterPerson(
@@ -52,21 +53,22 @@ export function invitePasted(
           grantedBy: office.id,
         };
         if (!experts.has(personId)) await openMandate(tx, { ...mandate, role: 'expert' }, at);
+        const id = newId(at);
         const { rows } =
           await sql`insert into label.jury_invitation (id, session_id, expert_id, at, person_id, mandate_id)
-          values (${newId(at)}, ${session.id}, ${personId}, ${at}, ${viewer.personId}, ${office.id})
+          values (${id}, ${session.id}, ${personId}, ${at}, ${viewer.personId}, ${office.id})
           on conflict do nothing returning id`.execute(tx);
-        if (rows.length > 0) recipients.push(email);
+        if (rows.length > 0) recipients.push({ recipient: email, id });
         if (rows.length === 0 || pasted.duplicates.includes(email)) duplicateIds.push(personId);
       }
       events.push(...withdrawnEvents((await refreshConflicts(tx, at)).withdrawn));
       const message = juryMessage('invite', toldSession(session), publicUrl ?? '');
       await addMessages(
         tx,
-        recipients.map((recipient) => ({
+        recipients.map(({ recipient, id }) => ({
           recipient,
           ...message,
-          about: mailAbout(expertInvitedTopic, session.id),
+          about: mailAbout(expertInvitedTopic, id),
           at,
         })),
       );

@@ -1,12 +1,14 @@
 import { sql } from 'kysely';
 import type { MailTopic } from '#kit/context/mail-topic.ts';
 
-/** The recipient is still invited to this session. */
+/** The recipient's invitation stands. A stored message may name the session in its place. */
 export const expertInvitedTopic: MailTopic = {
   name: 'label.expert_invited',
   holds: async ({ db }, { id, recipient }) => {
     const { rows } = await sql`select 1 from label.jury_invitation join people.person on person.id = expert_id
-      where session_id = ${id} and email = ${recipient} and ended_at is null`.execute(db);
+      where ${id}::uuid in (jury_invitation.id, session_id) and email = ${recipient} and ended_at is null`.execute(
+      db,
+    );
     return rows.length > 0;
   },
 };

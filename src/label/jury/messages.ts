@@ -82,6 +82,7 @@ export const juryWords = {
   noProfile: { fr: 'profil à remplir', en: 'profile not completed' },
   free: { fr: 'Pas invité', en: 'Not invited' },
   invited: { fr: 'Invité, sans réponse', en: 'Invited, no answer' },
+  undelivered: { fr: 'Invitation non distribuée', en: 'Invitation not delivered' },
   saidYes: { fr: 'A accepté', en: 'Accepted' },
   declined: { fr: 'A décliné', en: 'Declined' },
   removed: { fr: 'Retiré', en: 'Removed' },

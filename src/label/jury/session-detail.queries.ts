@@ -1,13 +1,19 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { undeliveredAbout } from '#people/public.ts';
 import type { ExpertsTables, JuryTables } from '../model/jury.tables.ts';
 import type { LabelTables } from '../model/tables.ts';
 import { type KnownExpert, knownExperts } from './identities.queries.ts';
 import { type ActiveConflict, activeConflicts, standingAssignments } from './jury.queries.ts';
+import { expertInvitedTopic } from './mail-topic.queries.ts';
 import { type SessionDossier, sessionDossiers } from './sessions.queries.ts';
 
-/** Where an expert stands on a session: never asked, asked, said yes, said no, taken off by the office. */
-export type SeatState = 'free' | 'invited' | 'accepted' | 'declined' | 'removed';
+/** Where an expert stands on a session: never asked, asked, not reached by the mail, said yes, said no, taken off by the office. */
+export type SeatState = 'free' | 'invited' | 'undelivered' | 'accepted' | 'declined' | 'removed';
+
+export function isSeated(state: SeatState): boolean {
+  return ['invited', 'undelivered', 'accepted'].includes(state);
+}
 
 /** An expert beside a session: what the office reads before it invites. */
 export interface SeatedExpert {
@@ -79,7 +85,7 @@ async function lastSeats(ctx: Pick<Ctx, 'db'>, sessionId: string): Promise<Reado
     .withTables<ExpertsTables>()
     .selectFrom('label.jury_invitation as invitation')
     .leftJoin('label.jury_answer as answer', 'answer.invitation_id', 'invitation.id')
-    .select(['invitation.expert_id', 'invitation.at', 'invitation.ended_at'])
+    .select(['invitation.id', 'invitation.expert_id', 'invitation.at', 'invitation.ended_at'])
     .select(['answer.answer', 'answer.at as answered'])
     .distinctOn('invitation.expert_id')
     .where('invitation.session_id', '=', sessionId)
@@ -88,10 +94,13 @@ async function lastSeats(ctx: Pick<Ctx, 'db'>, sessionId: string): Promise<Reado
     .orderBy('invitation.ended_at', (order) => order.desc().nullsFirst())
     .orderBy('invitation.at', 'desc')
     .execute();
+  const silent = rows.flatMap((row) => (row.answer || row.ended_at ? [] : row.id));
+  const undelivered = await undeliveredAbout(ctx, expertInvitedTopic.name, silent);
   return new Map(
     rows.map((row): [string, Seat] => {
       if (row.answer === 'declined') return [row.expert_id, { state: 'declined', since: row.answered }];
       if (row.ended_at !== null) return [row.expert_id, { state: 'removed', since: row.ended_at }];
+      if (undelivered.has(row.id)) return [row.expert_id, { state: 'undelivered', since: row.at }];
       const state = row.answer === 'accepted' ? 'accepted' : 'invited';
       return [row.expert_id, { state, since: row.answered ?? row.at }];
     }),

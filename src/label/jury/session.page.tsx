@@ -32,6 +32,7 @@ import { juryRefusals, juryWords } from './messages.ts';
 import { reasonForm } from './reason-form.page.ts';
 import {
   awaitingSession,
+  isSeated,
   type SeatedExpert,
   type SeatState,
   type SessionDesk,
@@ -178,6 +179,7 @@ function DossierTable({
 const seats = {
   free: { word: 'free', tone: 'blank' },
   invited: { word: 'invited', tone: 'todo' },
+  undelivered: { word: 'undelivered', tone: 'error' },
   accepted: { word: 'saidYes', tone: 'success' },
   declined: { word: 'declined', tone: 'warning' },
   removed: { word: 'removed', tone: 'warning' },
@@ -245,7 +247,7 @@ function expertColumns(visit: Visit, path: string): Column<SeatedExpert>[] {
       head: w.act,
       text: true,
       cell: ({ expert: { id, name }, state, apart }) =>
-        state === 'invited' || state === 'accepted' ? (
+        isSeated(state) ? (
           <expertRemoval.Form
             visit={visit}
             thing={{ path: `${path}/experts/${id}/retrait` }}

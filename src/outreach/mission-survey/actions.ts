@@ -35,14 +35,15 @@ function missionEvent({ slug }: Mission, what: string): JournalEvent {
   return { event: `mission.${what}`, subject: `outreach/mission/${slug}` };
 }
 
-/** A company that has not answered is asked at most once a day. */
+/** A company that has not answered is asked at most once a day, unless the mail failed. */
 export function dueRecipients(
   all: readonly Recipient[],
   respondents: readonly Respondent[],
   now: Date,
 ): Recipient[] {
   const due = respondents.filter(
-    ({ answer, askedAt }) => !answer && (!askedAt || civilDay(askedAt) < civilDay(now)),
+    ({ answer, askedAt, isUndelivered }) =>
+      !answer && (!askedAt || isUndelivered || civilDay(askedAt) < civilDay(now)),
   );
   return all.filter(({ key }) => due.some((one) => one.key === key));
 }

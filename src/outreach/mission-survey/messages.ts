@@ -18,6 +18,7 @@ export const missionSurveyWords = {
   state: { fr: 'État', en: 'Status' },
   answered: { fr: 'A répondu', en: 'Answered' },
   askedOn: { fr: (day: string) => `Envoyé le ${day}`, en: (day: string) => `Sent on ${day}` },
+  undelivered: { fr: 'Courriel non remis', en: 'Email not delivered' },
   notAsked: { fr: 'À envoyer', en: 'Not sent yet' },
   noAddress: { fr: 'Aucune adresse utilisable', en: 'No address to write to' },
   enter: { fr: 'Saisir sa réponse', en: 'Enter its answer' },

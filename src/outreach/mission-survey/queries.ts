@@ -1,9 +1,10 @@
 import { sql } from 'kysely';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { linkTopicName, undeliveredAbout } from '#people/public.ts';
 import { writes } from '../core/access.rules.ts';
 import { delegatesOf, keysOf, type Mission } from '../core/model.rules.ts';
-import type { Answer, Respondent } from './rules.ts';
+import { type Answer, missionSurveyLinkKind, type Respondent } from './rules.ts';
 
 /** The organisation that runs the mission today. Null if the programme runs it alone. */
 export function teamIdOf({ holderId, announcerId }: Mission): string | null {
@@ -21,13 +22,18 @@ export async function readRespondents(
   mission: Mission,
   teamId: string | null,
 ): Promise<Respondent[]> {
-  const { rows } = await sql<{ delegate: string; answer: Answer | null; at: Date }>`
-    select delegate, answer, at from outreach.mission_answer where mission = ${mission.slug}
+  const { rows } = await sql<{ delegate: string; answer: Answer | null; at: Date; hash: string | null }>`
+    select delegate, answer, at, token_hash as hash from outreach.mission_answer where mission = ${mission.slug}
       and (answer is null or ${teamId}::uuid is null or team_id = ${teamId}::uuid)
     order by revision desc nulls last, at desc`.execute(db);
+  const hashes = rows.flatMap((row) => row.hash ?? []);
+  const undelivered = await undeliveredAbout({ db }, linkTopicName(missionSurveyLinkKind), hashes);
   return delegatesOf(mission).map((one) => {
     const keys = keysOf(mission, one);
     const own = rows.filter((row) => keys.includes(row.delegate));
-    return { ...one, answer: own[0]?.answer ?? null, askedAt: own.find((row) => !row.answer)?.at ?? null };
+    const askedAt = own.find((row) => !row.answer)?.at ?? null;
+    const lastSent = own.filter((row) => !row.answer && row.at.getTime() === askedAt?.getTime());
+    const isUndelivered = lastSent.length > 0 && lastSent.every((row) => undelivered.has(row.hash ?? ''));
+    return { ...one, answer: own[0]?.answer ?? null, askedAt, isUndelivered };
   });
 }

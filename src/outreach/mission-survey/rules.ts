@@ -27,6 +27,8 @@ export function surveyPath(mission: Pick<Mission, 'slug'>): string {
 export interface Respondent extends Delegate {
   readonly answer: Answer | null;
   readonly askedAt: Date | null;
+  /** The last mail reached none of its contacts. */
+  readonly isUndelivered: boolean;
 }
 
 export interface Total {

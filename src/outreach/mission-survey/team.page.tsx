@@ -109,8 +109,9 @@ export const publishForm: DeclaredForm<Survey> = fieldForm({
 function Answers({ visit, survey }: { visit: Visit; survey: Survey }): VNode {
   const { lang } = visit;
   const w = inLang(all, lang);
-  const stateOf = ({ key, answer, askedAt }: Respondent): string => {
+  const stateOf = ({ key, answer, askedAt, isUndelivered }: Respondent): string => {
     if (answer) return w.answered;
+    if (isUndelivered) return w.undelivered;
     if (askedAt) return w.askedOn(formatDay(askedAt, lang));
     return survey.recipients.some((one) => one.key === key) ? w.notAsked : w.noAddress;
   };

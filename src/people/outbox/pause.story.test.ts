@@ -2,13 +2,15 @@ import assert from 'node:assert/strict';
 import { sql } from 'kysely';
 import { record } from '#journal/record.ts';
 import { ok } from '#kit/base/result.ts';
-import { smtpMailer } from '#kit/context/mail.ts';
+import { MailError, smtpMailer } from '#kit/context/mail.ts';
 import { mailedTo, openMail, sendMail } from '../../../test/harness/list-steps.ts';
 import { hangUp, smtpServer } from '../../../test/harness/smtp-server.ts';
+import { filled } from '../../../test/harness/wording.ts';
 import { onEmpty, onPeople, type World } from '../../../test/harness/world.ts';
 import { addMessages } from '../writes.ts';
 import { deliverOutbox } from './delivery.actions.ts';
 import { countMail, listCauses } from './failures.queries.ts';
+import { readPace } from './mailings/pace.queries.ts';
 import { failureWords, mailWords, ownMailWords } from './messages.ts';
 
 async function mailServer(world: World) {
@@ -171,5 +173,21 @@ onEmpty(
     assert.deepEqual([server.delivered.length, new Set(server.delivered).size, logins()], [121, 121, 4]);
     // The two dead addresses, and the message whose end got no answer.
     assert.deepEqual(await countMail(world.ctx), { waiting: 0, failed: 3 });
+  },
+);
+
+onPeople(
+  'after a 421 no duration is promised, and an administrator’s home lists their own mail once',
+  async (world) => {
+    const administrator = await world.enter('mandate/administrator');
+    await sendMail(administrator, await openMail(administrator, await administrator.get('/mandats'), 'tout'));
+    assert.notEqual((await readPace(world.ctx, 0)).seconds, null);
+    await deliverOutbox(world.ctx, {
+      send: () => Promise.reject(new MailError('421 4.3.2 Try later', 'temporary')),
+    });
+    assert.equal((await readPace(world.ctx, 0)).seconds, null);
+    const home = await administrator.get('/mon-espace');
+    home.shows(filled(ownMailWords.delayed, (await countMail(world.ctx)).failed));
+    home.lacks(filled(mailWords.delayedTask, (await countMail(world.ctx)).failed));
   },
 );

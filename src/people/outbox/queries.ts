@@ -5,7 +5,6 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Role } from '#kit/context/viewer.ts';
 import { plainMail } from '#kit/formats/mail-markdown.ts';
 import { demoAccount } from '../core/demo.queries.ts';
-import { wasDropped } from '../waiting-mail/rules.ts';
 import type { MailAttachment } from './attachment.rules.ts';
 import { type Failure, interruptedBefore } from './delivery.rules.ts';
 import type { OutboxTables } from './tables.ts';
@@ -97,35 +96,4 @@ export async function listHolderAddresses(ctx: Pick<Ctx, 'db'>): Promise<HolderA
     select email, role, organisation_id as "organisationId"
     from people.mandate join people.person on person.id = person_id where email is not null`.execute(ctx.db);
   return rows;
-}
-
-interface MailOutcome {
-  /** The record that it is about. */
-  readonly id: string;
-  readonly queuedAt: Date;
-  readonly state: MessageState['state'];
-  readonly failure: MessageState['failure'];
-}
-
-/**
- * By record, when its last message on this topic was queued, if that message will never arrive. Only those queued at one of these
- * moments are read. One that Totem dropped counts only if the record has no other.
- */
-export async function undeliveredAbout(
-  ctx: Pick<Ctx, 'db'>,
-  topic: string,
-  moments: readonly string[],
-): Promise<Map<string, Date>> {
-  if (moments.length === 0) return new Map();
-  const { rows } = await sql<MailOutcome>`
-    select one ->> 'id' as id, created_at as "queuedAt", state, failure
-    from people.outbox_message, jsonb_array_elements(about) as one
-    where created_at = any(${[...new Set(moments)]}::timestamptz[]) and one ->> 'topic' = ${topic}
-    order by created_at desc, state = 'given_up'`.execute(ctx.db);
-  const undelivered = new Map<string, Date>();
-  for (const [id, mails] of Map.groupBy(rows, (row) => row.id)) {
-    const last = mails.find((one) => !wasDropped(one.failure)) ?? mails[0];
-    if (last?.state === 'given_up' && last.failure !== 'unconfirmed') undelivered.set(id, last.queuedAt);
-  }
-  return undelivered;
 }

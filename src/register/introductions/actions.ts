@@ -6,6 +6,7 @@ import { newId } from '#kit/base/ids.ts';
 import { translatedMail } from '#kit/base/mail-text.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { mailAbout } from '#kit/context/mail-topic.ts';
 import { addMessages, type Message } from '#people/writes.ts';
 import { replyWords } from '../submissions/messages.ts';
 import { editors } from '../table/change.actions.ts';
@@ -20,6 +21,7 @@ import {
   recipientsOf,
 } from './queries.ts';
 import { hasSender, type MailSite, type WithSender } from './rules.ts';
+import { unansweredTopic } from './unanswered.queries.ts';
 
 interface Decision {
   readonly state: 'forwarded' | 'declined';
@@ -50,8 +52,15 @@ function directMails(row: WithSender, addressees: Addressees, decision: Decision
     const { subject, body } = forwardedMail(row, own);
     return { subject, body: signed(forwardSignature[own], body) };
   });
+  const about = mailAbout(unansweredTopic, row.id);
   const mails = addressees(row).map(
-    (contact): Message => ({ ...forwarded, recipient: contact.email, replyTo: email, confidential: true }),
+    (contact): Message => ({
+      ...forwarded,
+      recipient: contact.email,
+      replyTo: email,
+      confidential: true,
+      about,
+    }),
   );
   if (note === null) return mails;
   const body = signed(signature[lang], replyWords.hello[lang], w[state], note);

@@ -32,7 +32,7 @@ export const outcomes = ['nothing', 'meeting', 'contract', 'investment'] as cons
 export type Outcome = (typeof outcomes)[number];
 
 export type Side = 'visitor' | 'company';
-export type HoldReason = 'approval' | 'no_contact' | 'company_limit' | 'repeated';
+export type HoldReason = 'approval' | 'no_contact' | 'company_limit' | 'repeated' | 'undelivered';
 
 export interface IntroductionRequest {
   /** The slug of the mission at which a meeting is asked for. */

@@ -1,11 +1,15 @@
 import type { RecurringTask } from '#kit/jobs/recurring-task.ts';
 import { askForOutcomes } from './outcome-mail.actions.ts';
 import { followUnanswered } from './unanswered.actions.ts';
+import { returnUndelivered } from './undelivered.actions.ts';
 
 export const introductionsTask: RecurringTask = {
   name: 'introductions',
   every: { minutes: 1 },
-  run: (ctx, { publicUrl }) => askForOutcomes(ctx, publicUrl),
+  run: async (ctx, { publicUrl }) => {
+    await returnUndelivered(ctx, publicUrl);
+    await askForOutcomes(ctx, publicUrl);
+  },
 };
 
 export function unansweredIntroductionsTask(canMail: boolean): RecurringTask {

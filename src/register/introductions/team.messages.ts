@@ -141,4 +141,8 @@ export const holdWarnings: Readonly<Partial<Record<HoldReason, Said>>> = {
     fr: 'Déjà sollicitée récemment par cette personne',
     en: 'Already asked by this person recently',
   },
+  undelivered: {
+    fr: 'Le courriel n’a pas été remis. Corrigez l’adresse du contact avant de transmettre à nouveau',
+    en: 'The email was not delivered. Correct the contact’s address before you forward it again',
+  },
 };

@@ -15,7 +15,6 @@ type Reader = Ctx | Pick<Ctx, 'db' | 'now'>;
 
 interface Row extends Omit<TeamLetter, 'state' | 'since' | 'consent' | 'lacksRecipient'>, LetterRecords {
   readonly presentAddress: string | null;
-  readonly mailedAt: readonly string[] | null;
 }
 
 async function readRows({ db }: Reader, candidatureId: string, only: string | undefined): Promise<Row[]> {
@@ -38,7 +37,7 @@ async function readRows({ db }: Reader, candidatureId: string, only: string | un
     left join lateral (select * from label.letter where invitation_id = invitation.id order by version desc limit 1) as letter on true
     left join label.letter_signatory as signatory on signatory.letter_id = letter.id
     cross join lateral (select max(expires_at) filter (where not ${isClosedLink(letterLinkKind)}) as "linksEndAt",
-        max(link.at) filter (where link.at > invitation.at) as "remindedAt", jsonb_agg(link.at) as "mailedAt"
+        max(link.at) filter (where link.at > invitation.at) as "remindedAt"
       from label.letter_link as link where link.invitation_id = invitation.id) as links
     where invitation.candidature_id = ${candidatureId} ${only ? sql`and (invitation.id = ${only} or letter.id is not null)` : sql``}
     order by invitation.at, invitation.id`.execute(db);
@@ -85,8 +84,8 @@ export async function storedRequests(
   only?: string,
 ): Promise<TeamLetter[]> {
   const rows = await readRows(ctx, candidatureId, only);
-  const moments = rows.flatMap((row) => (row.signedAt || row.revokedAt ? [] : (row.mailedAt ?? [])));
-  const failures = await undeliveredAbout(ctx, requestTopicName, moments);
+  const unsigned = rows.flatMap((row) => (row.signedAt || row.revokedAt ? [] : row.invitationId));
+  const failures = await undeliveredAbout(ctx, requestTopicName, unsigned);
   const requests = rows.map((row): TeamLetter => {
     const undeliveredAt = failures.get(row.invitationId);
     const state = letterState({ ...row, undeliveredAt }, ctx.now());
