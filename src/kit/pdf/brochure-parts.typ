@@ -233,8 +233,13 @@
   bars(it.places),
 ))
 
-// Without places, the picture takes the whole width.
-#let map(it) = if it.places.len() == 0 { image(bytes(it.svg), format: "svg", width: 100%, alt: it.alt) } else { map-with-places(it) }
+// It takes the whole width, unless it would then be taller than a page.
+#let wide-picture(it) = layout(room => {
+  let picture(..size) = image(bytes(it.svg), format: "svg", alt: it.alt, ..size)
+  if measure(picture(width: room.width)).height > 23cm { align(center, picture(height: 23cm)) } else { picture(width: 100%) }
+})
+
+#let map(it) = if it.places.len() == 0 { wide-picture(it) } else { map-with-places(it) }
 
 // The standard refuses an image without a description.
 #let photo(it, ..size) = if it.alt == "" { pdf.artifact(image(bytes(it.svg), format: "svg", ..size)) } else {

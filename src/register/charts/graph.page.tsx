@@ -174,7 +174,7 @@ export async function drawGraph(visit: Visit, filters: ActorFilters, href: Href)
     lead: lookingWords.graphLead[lang],
     notices: [...asked.notices.map((one) => w[one.code](one.value)), ...lost],
     extra: graphExtra(request),
-    controls: <GraphForm {...{ visit, filters, request, view, today }} />,
+    controls: view.types.length > 0 && <GraphForm {...{ visit, filters, request, view, today }} />,
     tools: hubs.length > 0 && (
       <PosterLinks visit={visit} picture="graph" filters={filters} extra={graphExtra(request)} />
     ),

@@ -301,6 +301,10 @@ export const graphWords = {
     fr: 'Peu de liens sont saisis. Dans le tableau, cochez des entreprises, puis ajoutez-leur un lien vers le laboratoire dont elles sont issues, leur accélérateur ou un grand partenaire. Un fichier importé peut aussi les donner, et l’enquête annuelle les demande aux entreprises.',
     en: 'Few links have been entered. In the table, tick companies, then add a link to the laboratory that they come from, their accelerator or a large partner. An imported file can give them too, and the yearly survey asks companies for them.',
   },
+  noneYet: {
+    fr: 'Aucun lien de ces organisations n’est encore connu.',
+    en: 'No links are known yet for these organisations.',
+  },
   openTable: { fr: 'Ouvrir le tableau des organisations', en: 'Open the table of organisations' },
   none: {
     fr: 'Aucun lien ne correspond à ces critères. Essayez « toutes les dates », un autre type de lien, ou retirez un filtre.',

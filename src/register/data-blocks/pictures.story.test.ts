@@ -49,7 +49,9 @@ onPeople(
     const lead = await leadInGrenoble(world);
     await importLines(lead, ['Nom;Type;Ville', 'Alvea;Start-up;Grenoble', 'Borel;Laboratoire;Grenoble']);
     (await lead.get('/acteurs/graphe')).shows(graphWords.few);
-    (await world.visitor().get('/acteurs/graphe')).lacks(graphWords.few);
+    (await world.visitor().get('/acteurs/graphe'))
+      .shows(graphWords.noneYet)
+      .lacks(graphWords.few, graphWords.centre);
     assert.equal(await directoryBlock(world.ctx, 'links'), null);
     const api = await apiAs(world, 'territory-lead');
     await api.done('POST', '/actors', {

@@ -86,11 +86,12 @@ export function graphTitle({ edges, nodes }: ActorGraph, lang: Lang): string {
 
 /** What must be known to read a drawing of this size. */
 export function graphFacts(
-  { whole, hubs, total, undated, asked }: GraphView,
+  { whole, hubs, total, undated, asked, types }: GraphView,
   size: CanvasSize,
   lang: Lang,
 ): string[] {
   const w = inLang(graphWords, lang);
+  if (types.length === 0) return [w.noneYet];
   const number = (value: number) => formatNumber(value, lang);
   const beside = whole.nodes.length - asked;
   const cards = placeCards(hubs, { ...canvasSizes[size], lang });
