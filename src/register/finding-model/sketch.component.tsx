@@ -17,7 +17,8 @@ interface Drawn {
 const width = 760;
 const fontSize = 17;
 const lineHeight = 21;
-const letterWidth = 0.52 * fontSize;
+/** A browser draws an image without the site's font, and its own may be wider. */
+const letterWidth = 0.58 * fontSize;
 const grey = '#b4c7cc';
 const stepColours = ['#55676d', '#1f4f5e', '#0b7570', '#b04527'];
 
