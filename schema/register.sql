@@ -243,6 +243,21 @@ CREATE TABLE register.applicant_link (
 CREATE INDEX applicant_link_actor ON register.applicant_link (actor_id);
 CREATE UNIQUE INDEX applicant_linked_once ON register.applicant_link (organisation_id) WHERE state = 'confirmed';
 
+CREATE TABLE register.benchmark (
+  id uuid NOT NULL,
+  territory_id uuid NOT NULL,
+  import_id uuid,
+  replaces uuid[] NOT NULL,
+  source jsonb NOT NULL,
+  is_public boolean NOT NULL,
+  counts jsonb,
+  amounts jsonb NOT NULL DEFAULT '[]'::jsonb,
+  PRIMARY KEY (id),
+  CONSTRAINT benchmark_of_import UNIQUE (import_id),
+  FOREIGN KEY (import_id) REFERENCES register.import(id),
+  FOREIGN KEY (territory_id) REFERENCES people.organisation(id)
+);
+
 CREATE TABLE register.campaign (
   id uuid NOT NULL,
   territory_id uuid NOT NULL,
@@ -1611,6 +1626,7 @@ CREATE TABLE register.perimeter (
   territory_id uuid NOT NULL,
   codes text[] NOT NULL,
   set_at timestamptz NOT NULL,
+  peers text[],
   PRIMARY KEY (territory_id),
   FOREIGN KEY (territory_id) REFERENCES people.organisation(id)
 );

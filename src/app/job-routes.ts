@@ -14,7 +14,6 @@ const slowPages = [
   '/acteurs',
   '/acteurs/activites',
   '/acteurs/carte',
-  '/acteurs/comparaison',
   '/acteurs/doublons/:a/:b',
   '/acteurs/graphe',
   '/acteurs/paysage',

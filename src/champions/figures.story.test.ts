@@ -104,9 +104,6 @@ onEmpty(
       (await visitor.get('/acteurs/tableau/fonds-leves')).text,
       /Alpha 2 000 000 €.*Alpha 3 000 000 €.*Beta 12000000 USD/,
     );
-    const compared = await csv(world, '/acteurs/comparaison.csv?a=&annee-a=2024&b=&annee-b=2025');
-    const jobs = compared.find((one) => one['figure'] === 'effectif');
-    assert.deepEqual([jobs?.['difference'], jobs?.['difference_over']], ['250', '2']);
     const file = await csv(world, '/acteurs/chiffres.csv?faits=oui');
     assert.deepEqual(
       file
@@ -228,7 +225,7 @@ onEmpty(
     await importFacts(lead, 'Nom;CA 2025;Effectif 2025\nBeta;1 M€;10\nGamma;2 M€;20\n');
     const paths =
       `/acteurs/tableau /acteurs/tableau.csv /acteurs/tableau.svg /acteurs/tableau/chiffre-d-affaires /acteurs/tableau/effectif
-    /acteurs/tableau/fonds-leves /acteurs/comparaison.csv?a=&annee-a=2024&b=&annee-b=2025 /acteurs/chiffres.csv /acteurs/chiffres.json?faits=oui
+    /acteurs/tableau/fonds-leves /acteurs/chiffres.csv /acteurs/chiffres.json?faits=oui
     /acteurs/faits-entreprises.csv /acteurs/alpha /acteurs/alpha.json /acteurs/alpha/chiffres /acteurs/alpha/faits /acteurs/beta/chiffres
     /acteurs?sort=headcount /acteurs?sort=raised /acteurs?headcountMin=15 /acteurs.csv?raisedMin=1`.split(
         /\s+/,

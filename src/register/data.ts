@@ -1,5 +1,6 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { actorsData } from './actors/data.ts';
+import { benchmarkData } from './benchmark/data.ts';
 import { companiesData } from './companies/data.ts';
 import { companyFactsData } from './company-facts/data.ts';
 import { contactsData } from './contacts/data.ts';
@@ -37,6 +38,7 @@ import { updatesData } from './updates/data.ts';
 
 export const registerData: readonly DataDeclaration[] = [
   importsData,
+  benchmarkData,
   sourcesData,
   actorsData,
   figureData,

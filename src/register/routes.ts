@@ -2,6 +2,7 @@ import type { Route } from '#kit/http/route.ts';
 import type { OnlineRegister } from '#sirene/public.ts';
 import { accessAsSent } from './access/merge.page.ts';
 import { accessRoutes } from './access/routes.ts';
+import { benchmarkRoutes } from './benchmark/routes.ts';
 import { chartsRoutes } from './charts/routes.ts';
 import { allowingTiles } from './charts/tile-policy.page.ts';
 import type { FindRuleSets } from './columns/column.page.tsx';
@@ -70,6 +71,7 @@ export function registerRoutes(
     ...openDataRoutes,
     ...dashboardsRoutes,
     ...findingRoutes,
+    ...benchmarkRoutes,
     ...linksRoutes,
     ...importsRoutes,
     ...logoRoutes.map(leadingToOwnPage),

@@ -3,7 +3,7 @@ import { after, test } from 'node:test';
 import { axeViolations, launchChromium } from './chromium.ts';
 import { startApp } from './start-app.ts';
 
-// The dashboard, the list behind a number, the comparison and the figures of an actor: on a phone and a desk, in both languages,
+// The dashboard, the list behind a number and the figures of an actor: on a phone and a desk, in both languages,
 // light and dark; then the perimeter and the year changed without scripts.
 const app = await startApp();
 const browser = await launchChromium();
@@ -15,8 +15,6 @@ after(async () => {
 const paths = [
   '/acteurs/tableau?annee=2013',
   '/acteurs/tableau/etudiants?annee=2020',
-  '/acteurs/comparaison?a=&annee-a=2013&b=&annee-b=2018',
-  '/acteurs/comparaison?a=commune-38185&b=epci-200040715&annee-b=2026',
   '/acteurs/indicateurs',
   '/acteurs/grenoble-inp/chiffres',
   '/acteurs/grenoble-inp',
@@ -53,11 +51,7 @@ test('without scripts, the perimeter and the year are changed, and a number open
   await page.locator('.figures').getByRole('link', { name: 'Étudiants inscrits', exact: true }).click();
   await page.getByRole('heading', { name: 'Étudiants inscrits, 2018-2019' }).waitFor();
   await page.getByRole('link', { name: 'Revenir au tableau de bord' }).click();
-  await page.getByRole('link', { name: 'Comparer deux années ou deux territoires' }).click();
-  await page.locator('#annee-a').fill('2013');
-  await page.locator('#annee-b').fill('2018');
-  await page.getByRole('button', { name: 'Comparer' }).click();
-  await page.getByRole('heading', { name: 'Grenoble-Alpes-Métropole, 2013 et 2018' }).waitFor();
+  await page.locator('#perimetre').waitFor();
   await context.close();
 });
 

@@ -93,8 +93,6 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/acteurs/tableau/:measure': '/acteurs/tableau/actives',
   '/acteurs/:slug/chiffres': '/acteurs/grenoble-inp/chiffres',
   '/acteurs/:slug/chiffres/nouveau': '/acteurs/grenoble-inp/chiffres/nouveau',
-  '/acteurs/comparaison.svg': null,
-  '/acteurs/comparaison.csv': null,
   '/repertoire.json': null,
   '/acteurs/suggestions': null,
   '/acteurs/tableau.svg': null,

@@ -94,6 +94,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'settings',
     'charts',
     'dashboards',
+    'benchmark',
     'open-data',
     'reconciliation',
     'shortlist-links',

@@ -22,7 +22,10 @@ import { releasedTables } from './upgraded.ts';
 const release = '88e26ce64';
 
 /** The differences for which CHANGELOG.md gives an upgrade step. */
-const announced: readonly RegExp[] = [/^\/acteurs\/chiffres\.json \.indicators has /];
+const announced: readonly RegExp[] = [
+  /^\/acteurs\/chiffres\.json \.indicators has /,
+  /^(\/en)?\/acteurs\/comparaison\.csv\S* is no longer a file$/,
+];
 
 async function assertNoBreak(find: (instance: Instance) => Promise<string[]>): Promise<void> {
   const snapshot = readSnapshot(fixture(`${release}-example.json.br`));

@@ -7,6 +7,7 @@ import { announceRehearsal } from '#label/example/announcement.example.ts';
 import { prepareOwnTerritory } from '#network/example/example.ts';
 import { waitingWorkSubject } from '#people/core/demo.rules.ts';
 import { findScopeBySlug } from '#people/public.ts';
+import { loadBenchmarkExample } from '#register/example/benchmark.example.ts';
 import { companiesById } from '#register/public.ts';
 import { addCompanies, addNeeds, addNotes, addTags } from './companies.example.ts';
 import { readContent, type YearContent } from './content.ts';
@@ -40,6 +41,7 @@ const parts: Readonly<Record<string, PreparePart>> = {
   report: prepareReport,
   delegation: writing(addDelegation),
   press: writing(addPressContact),
+  benchmark: writing(({ ctx }) => loadBenchmarkExample(ctx)),
 };
 
 /**

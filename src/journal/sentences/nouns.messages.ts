@@ -197,6 +197,7 @@ export const nouns: Phrases = {
   past_step: ['une étape d’une candidature passée', 'a step of a past application'],
   payment: ['un paiement', 'a payment'],
   payment_mandate: ['un mandat de paiement', 'a payment mandate'],
+  peers: ['les territoires auxquels se comparer', 'the places to compare with'],
   perimeter: ['le périmètre d’un territoire', 'a territory’s area'],
   period: ['une période comptable', 'an accounting period'],
   person: ['les données d’une personne', 'a person’s data'],

@@ -127,7 +127,6 @@ export const aboutWords = {
     en: 'Scope of the directory',
   },
   taxonomy: { fr: 'Domaines, types et familles technologiques', en: 'Sectors, types and technology groups' },
-  compare: { fr: 'Comparer deux années ou deux territoires', en: 'Compare two years or two territories' },
   activities: {
     fr: 'Les activités, par section de la NAF',
     en: 'Activities by NAF section (French classification)',

@@ -64,7 +64,7 @@ export async function readBoard(
   const notices: BoardNotice[] = [];
   const places = await listPlaces(ctx);
   const token = params.get('perimetre') ?? (isLocalOnly(asked) ? territoryToken : defaultToken);
-  const found = token.startsWith('vue-') ? null : await findPerimeter(ctx, token, places);
+  const found = findPerimeter(token, places);
   if (found === null) notices.push({ code: 'PERIMETER_UNKNOWN', text: shown(token), perimeter: null });
   const narrowed = within(asked, found ?? places.register, await centresFor(ctx, asked.commune));
   if (narrowed === null) notices.push({ code: 'PERIMETER_APART', text: token, perimeter: found });

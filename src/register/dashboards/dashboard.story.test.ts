@@ -154,48 +154,6 @@ story('each chart downloads alone, with the territory and its source', async (wo
   assert.equal((await visitor.raw('/acteurs/tableau.svg?graphique=aucun')).status, 404);
 });
 
-story('two years: the difference is over those known twice', async (world) => {
-  const path = '/acteurs/comparaison?a=&annee-a=2013&b=&annee-b=2018';
-  const { text } = await world.visitor().get(path);
-  assert.match(
-    text,
-    /42 677 étudiants connu pour 4 sur 159 48 242 étudiants connu pour 2 sur 159 \+662 étudiants sur la seule organisation/,
-  );
-  assert.match(
-    text,
-    /Charges de personnel non connu connu pour 0 sur 159 441 534 574 € .+non calculée : une des valeurs n’est pas connue/,
-  );
-  const table = await rows(world, path.replace('comparaison?', 'comparaison.csv?'));
-  const students = table.find((one) => one['figure'] === 'etudiants');
-  assert.deepEqual([students?.['difference'], students?.['difference_over']], ['662', '1']);
-  assert.equal((await world.visitor().raw(path.replace('comparaison?', 'comparaison.svg?'))).status, 200);
-});
-
-story(
-  'two territories: no difference on a poor coverage; unlike things are refused, every reason at once',
-  async (world) => {
-    const visitor = world.visitor();
-    const places = await visitor.get(
-      `/acteurs/comparaison?a=${metropole}&annee-a=2013&b=epci-200018166&annee-b=2013`,
-    );
-    assert.match(places.text, /non calculée/);
-    assert.doesNotMatch(places.text, /[+−]\d+ étudiants/);
-    const both = await visitor.get(
-      `/acteurs/comparaison?a=${metropole}&annee-a=2013&b=epci-200018166&annee-b=2018`,
-    );
-    assert.match(both.text, /l’année et le périmètre changent à la fois/);
-    const refused = await visitor.get(
-      `/acteurs/comparaison?a=${metropole}&annee-a=2013&chiffre-a=etudiants&b=commune-38185&annee-b=2026&chiffre-b=etudiants-et-doubles-inscriptions-cpge`,
-    );
-    for (const why of [/ne sont pas de même nature/, /n’ont pas la même définition/, /n’est pas terminée/])
-      assert.match(refused.text, why);
-    assert.match(refused.text, /sans ceux qu’une classe préparatoire/);
-    assert.equal(refused.root.querySelectorAll('table').length, 0);
-    assert.equal((await visitor.raw(`/acteurs/comparaison.csv?a=${metropole}&b=commune-38185`)).status, 404);
-    assert.match((await visitor.get('/acteurs/comparaison')).text, /Aucune comparaison choisie/);
-  },
-);
-
 story('the figures go out as their schema says, and a profile holds its own', async (world) => {
   const schema = (await (await world.visitor().raw('/acteurs/chiffres.schema.json')).json()) as TableSchema;
   const text = await (await world.visitor().raw('/acteurs/chiffres.csv')).text();
@@ -256,7 +214,6 @@ story('files and profiles show the same figure', async (world) => {
 onEmpty('without anybody, the dashboard teaches', async (world) => {
   const page = await world.visitor().get('/acteurs/tableau');
   assert.equal(page.status, 200);
-  assert.equal((await world.visitor().get('/acteurs/comparaison')).status, 200);
 });
 
 onEmpty('a register that was never written in gives its licence without a date', async (world) => {

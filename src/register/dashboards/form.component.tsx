@@ -48,7 +48,6 @@ export function DashboardForm({ visit, board, years, views }: FormProps) {
         <button class="button" data-kind="secondary" type="submit">
           {w.apply}
         </button>
-        <a href={visit.href(`/acteurs/comparaison?a=${perimeter.token}`)}>{w.compare}</a>
       </div>
       {views.length > 0 && (
         <p>
@@ -72,11 +71,10 @@ type SelectProps = {
   name: string;
   places: Places;
   chosen: string;
-  views?: readonly { readonly token: string; readonly name: Perimeter['name'] }[];
 };
 
-/** The perimeters where somebody is listed, and the views of the team where they may be chosen. */
-export function PerimeterSelect({ visit, name, places, chosen, views = [] }: SelectProps) {
+/** The perimeters where somebody is listed. */
+function PerimeterSelect({ visit, name, places, chosen }: SelectProps) {
   const { lang } = visit;
   const w = inLang(dashboardWords, lang);
   const option = (one: Perimeter) => (
@@ -99,15 +97,6 @@ export function PerimeterSelect({ visit, name, places, chosen, views = [] }: Sel
         </optgroup>
       )}
       {places.communes.length > 0 && <optgroup label={w.towns} dangerouslySetInnerHTML={towns} />}
-      {views.length > 0 && (
-        <optgroup label={w.views.replace(/\s*:$/, '')}>
-          {views.map((one) => (
-            <option key={one.token} value={one.token} selected={one.token === chosen}>
-              {one.name[lang]}
-            </option>
-          ))}
-        </optgroup>
-      )}
     </select>
   );
 }

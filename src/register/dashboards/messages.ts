@@ -8,7 +8,6 @@ export const dashboardWords = {
   groups: { fr: 'Intercommunalités', en: 'Groups of towns' },
   towns: { fr: 'Communes', en: 'Towns' },
   views: { fr: 'Vues enregistrées :', en: 'Saved views:' },
-  compare: { fr: 'Comparer deux années ou deux territoires', en: 'Compare two years or two territories' },
   definitions: { fr: 'Définitions des chiffres', en: 'Definitions of figures' },
   files: { fr: 'Tous les chiffres (CSV)', en: 'All figures (CSV)' },
   option: {

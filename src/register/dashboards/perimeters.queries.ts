@@ -1,5 +1,5 @@
 import { compareTexts } from '#kit/cache/sorted-rows.ts';
-import { findSavedView, listSavedViews } from '../charts/saved-views.queries.ts';
+import { listSavedViews } from '../charts/saved-views.queries.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
 import { communeCounts, listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
@@ -8,8 +8,6 @@ import { everyActor } from '../model/filters.rules.ts';
 import { localActors, localOnly } from '../model/local-filter.rules.ts';
 import { epciOf } from '../places/epci.rules.ts';
 import { countedPerimeter, localRows } from '../places/local-rows.queries.ts';
-import { countActors } from '../search/filters.queries.ts';
-import { readFilters } from '../search/read-filters.rules.ts';
 import { type Perimeter, perimeterToken, readPerimeter, territoryToken } from './request.rules.ts';
 
 /** The places where somebody is listed, as perimeters, the most numerous first; and how many actors have no known commune. */
@@ -97,11 +95,10 @@ function place(
   };
 }
 
-/** The perimeter that an address asks for; null when nobody is listed there, or when no view bears that word. */
-export async function findPerimeter(ctx: Reader, text: string, places: Places): Promise<Perimeter | null> {
+/** The perimeter that an address asks for; null when nobody is listed there. */
+export function findPerimeter(text: string, places: Places): Perimeter | null {
   const asked = readPerimeter(text);
   if (asked === null) return null;
-  if (asked.kind === 'view') return viewPerimeter(ctx, asked.key);
   const { register, territory, epcis, each, communes } = places;
   return (
     [register, territory, epcis, ...each, ...communes].find((one) => one?.token === perimeterToken(asked)) ??
@@ -109,29 +106,13 @@ export async function findPerimeter(ctx: Reader, text: string, places: Places): 
   );
 }
 
-async function viewPerimeter(ctx: Reader, slug: string): Promise<Perimeter | null> {
-  const view = await findSavedView(ctx, slug);
-  if (view === null || view.withdrawnAt !== null) return null;
-  const { filters } = readFilters(new URLSearchParams(view.query)).request;
-  const hasLostFilter = view.lostFilter !== null;
-  const count = hasLostFilter ? 0 : (await countActors(ctx, filters)).total;
-  return {
-    kind: 'view',
-    token: perimeterToken({ kind: 'view', key: slug }),
-    name: view.name,
-    filters,
-    count,
-    hasLostFilter,
-  };
-}
-
-/** The views of the team, as perimeters to choose from. */
+/** The views of the team, to open the dashboard on. */
 export async function viewPerimeters(
   ctx: Reader,
 ): Promise<{ token: string; name: Perimeter['name']; query: string }[]> {
   const views = (await listSavedViews(ctx)).filter((view) => view.lostFilter === null);
   return views.map(({ slug, name, query }) => ({
-    token: perimeterToken({ kind: 'view', key: slug }),
+    token: slug,
     name,
     query,
   }));

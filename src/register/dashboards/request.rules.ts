@@ -6,12 +6,12 @@ import { isLocalOnly, localOnly } from '../model/local-filter.rules.ts';
 import type { Extra } from '../model/pictures.rules.ts';
 import { type TownCentres, townsIn } from '../places/search-areas.rules.ts';
 
-/** What a dashboard looks at: everything, the territory, a group of communes, all those groups, one commune, or a view that the team kept. */
-export type PerimeterKind = 'register' | 'territory' | 'epcis' | 'epci' | 'commune' | 'view';
+/** What a dashboard looks at: everything, the territory, a group of communes, all those groups, or one commune. */
+export type PerimeterKind = 'register' | 'territory' | 'epcis' | 'epci' | 'commune';
 
 export interface AskedPerimeter {
   readonly kind: PerimeterKind;
-  /** The SIREN of an EPCI, the INSEE code of a commune, the word of a view; empty for the others. */
+  /** The SIREN of an EPCI, the INSEE code of a commune; empty for the others. */
   readonly key: string;
 }
 
@@ -24,8 +24,6 @@ export interface Perimeter {
   readonly filters: ActorFilters;
   /** Organisations listed in it today. */
   readonly count: number;
-  /** A saved view that holds nobody, because one of its filters cannot be applied. */
-  readonly hasLostFilter?: boolean;
 }
 
 export const territoryToken = 'territoire';
@@ -49,10 +47,9 @@ export function usualToken({ commune, kind }: ActorFilters): string {
   return commune.length === 0 && kind.every(isCompanyKind) ? territoryToken : '';
 }
 
-const shapes: Readonly<Record<'epci' | 'commune' | 'view', RegExp>> = {
+const shapes: Readonly<Record<'epci' | 'commune', RegExp>> = {
   epci: /^epci-(\d{9})$/,
   commune: /^commune-(\d{5}|2[AB]\d{3})$/,
-  view: /^vue-([a-z0-9]+(?:-[a-z0-9]+)*)$/,
 };
 
 /** Reads what an address asks; null for what has no meaning. */
@@ -60,7 +57,7 @@ export function readPerimeter(text: string): AskedPerimeter | null {
   if (text === '' || text === directoryToken) return { kind: 'register', key: '' };
   if (text === territoryToken) return { kind: 'territory', key: '' };
   if (text === 'epcis') return { kind: 'epcis', key: '' };
-  for (const kind of ['epci', 'commune', 'view'] as const) {
+  for (const kind of ['epci', 'commune'] as const) {
     const key = shapes[kind].exec(text)?.[1];
     if (key !== undefined) return { kind, key: kind === 'commune' ? foldDistrict(key) : key };
   }
@@ -71,7 +68,7 @@ export function perimeterToken({ kind, key }: AskedPerimeter): string {
   if (kind === 'register') return '';
   if (kind === 'territory') return territoryToken;
   if (kind === 'epcis') return 'epcis';
-  return `${kind === 'view' ? 'vue' : kind}-${key}`;
+  return `${kind}-${key}`;
 }
 
 /**

@@ -1,16 +1,12 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody } from '#kit/http/route-line.ts';
 import { showBehind } from './breakdown.page.tsx';
-import { showComparison, showComparisonCsv, showComparisonSvg } from './comparison.page.tsx';
 import { showObservatoryList } from './observatory/list.page.tsx';
 import { observatoryPath } from './observatory/rules.ts';
 
 const steady = { steady: true } as const;
 
 export const dashboardsRoutes: readonly Route[] = [
-  at('GET', '/acteurs/comparaison', everybody(), showComparison, steady),
-  at('GET', '/acteurs/comparaison.svg', everybody(), showComparisonSvg, steady),
-  at('GET', '/acteurs/comparaison.csv', everybody(), showComparisonCsv, steady),
   at('GET', '/acteurs/tableau/:measure', everybody(), showBehind, steady),
   at('GET', `${observatoryPath}/:figure`, everybody(), showObservatoryList, steady),
 ];

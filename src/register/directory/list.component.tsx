@@ -53,7 +53,6 @@ export function SortLinks({
 const around = [
   ['/territoire/perimetre', 'perimeter'],
   ['/territoire/taxonomie', 'taxonomy'],
-  ['/acteurs/comparaison', 'compare'],
   ['/acteurs/activites', 'activities'],
   ['/repertoire', 'reference'],
 ] as const;

@@ -64,7 +64,6 @@ export const directoryPages: PublicPages = {
   ],
   details: [
     '/acteurs/activites',
-    '/acteurs/comparaison',
     '/acteurs/indicateurs',
     '/acteurs/tableau/:measure',
     '/acteurs/tableau/parcours/:figure',

@@ -3,6 +3,7 @@ import { cached } from '#journal/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { benchmarkFindings } from '../benchmark/queries.ts';
 import { isExact } from '../change/split.rules.ts';
 import { countIn, type ListedRow, listedRows } from '../core/listed.queries.ts';
 import { cacheKey, type Reader, territoriesCached } from '../core/territory.queries.ts';
@@ -119,7 +120,10 @@ async function directoryFindings(ctx: Ctx): Promise<Finding[]> {
   ];
 }
 
-const sources: readonly ((ctx: Ctx) => Promise<readonly Finding[]>)[] = [directoryFindings];
+const sources: readonly ((ctx: Ctx) => Promise<readonly Finding[]>)[] = [
+  directoryFindings,
+  benchmarkFindings,
+];
 
 /** For the team alone: all that the rules find today, in Totem's words, the strongest first. */
 export const proposedFindings: (ctx: Ctx) => Promise<Finding[]> = cached({

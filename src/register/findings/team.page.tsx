@@ -6,6 +6,8 @@ import type { Visit } from '#kit/http/visit.ts';
 import { EmptyState } from '#kit/ui/empty-state.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { comparisonPath } from '../benchmark/comparison.rules.ts';
+import { readComparisons } from '../benchmark/queries.ts';
 import { FindingCard } from '../finding-model/card.component.tsx';
 import { type Finding, sentenceOf } from '../finding-model/finding.rules.ts';
 import { arrangeForm, keepForm, rewordForm, type TeamFindings } from './forms.page.ts';
@@ -104,7 +106,7 @@ function Group({ id, title, cards, children }: GroupProps): VNode | null {
 function NoSpeciality({ visit, hasList }: { readonly visit: Visit; readonly hasList: boolean }): VNode {
   const w = inLang(findingWords, visit.lang);
   const [text, path, label] = hasList
-    ? [w.noSpeciality, '/acteurs/comparaison', w.counts]
+    ? [w.noSpeciality, comparisonPath, w.counts]
     : [w.noList, '/acteurs/imports/nouveau', w.importList];
   return (
     <Notice kind="info">
@@ -129,7 +131,7 @@ export async function drawFindings(visit: Visit, all: TeamFindings): Promise<Res
   const proposedCards = open.map((one) => (
     <ProposedCard key={one.key} visit={visit} all={all} finding={one} />
   ));
-  const hasList = false;
+  const hasList = (await readComparisons(visit.ctx)).length > 0;
   return page(visit, {
     title: w.title,
     heading: { lead: w.lead },

@@ -9,6 +9,7 @@ import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
 import { reportProgress } from '#kit/jobs/progress.ts';
+import { hasBenchmark } from '../benchmark/queries.ts';
 import { importPermissions } from '../core/permissions.ts';
 import { removeDiscardedUploads } from '../core/uploads.writes.ts';
 import { linkNamedMembers } from '../memberships/linking.actions.ts';
@@ -20,6 +21,7 @@ import { takePlan } from './batches/kept-plan.actions.ts';
 import { analyzeActors, analyzeFilledTables } from './batches/statistics.actions.ts';
 import { readStoredRows } from './batches/stored-rows.actions.ts';
 import { writePlan } from './batches/write-plan.actions.ts';
+import { citeListAmounts } from './benchmark/actions.ts';
 import { confirmedDues, type DuesConfirmation, type DuesRefusal, storeDues } from './dues/actions.ts';
 import { storeKeptApart } from './identity/kept-apart.actions.ts';
 import { createOwn } from './own.actions.ts';
@@ -80,7 +82,8 @@ export async function applyImport(
       const duesCount = dues.value?.items.length ?? 0;
       const refusesMail = ({ remarks }: PlannedRow): boolean =>
         remarks.some(({ code }) => code === 'MAIL_REFUSED');
-      if (plan.counts.created + plan.counts.updated + duesCount === 0 && !plan.rows.some(refusesMail))
+      const isEmpty = plan.counts.created + plan.counts.updated + duesCount === 0;
+      if (isEmpty && !plan.rows.some(refusesMail) && !(await hasBenchmark(tx, held.id)))
         return refuse('NOTHING_TO_IMPORT');
       const chosen = present(held.judged, 'a plan comes from chosen columns');
       const columns = await createOwn(tx, ctx, chosen.columns, plan.rows, { acting, at });
@@ -93,6 +96,7 @@ export async function applyImport(
         kept,
         tell: (done, total) => reportProgress(ctx, 'writing', done, total),
       });
+      await citeListAmounts(tx, held.id, plan.rows, chosen.columns, idOf);
       if (dues.value) await storeDues(tx, ctx, held.id, dues.value, idOf);
       if (duesCount > 0) duesEvents = [{ event: 'memberships.changed', subject: 'register/memberships' }];
       if (given.apart?.size) await storeKeptApart(tx, ctx, held.id, { at, mandateId: acting.id });

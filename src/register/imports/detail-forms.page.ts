@@ -142,7 +142,8 @@ function confirmLabel({ lang }: Visit, { draft: { judged }, content, dues }: Pre
     return (memberships > 0 ? `${label}, ${duesWords.count[lang](memberships)}` : label) + note;
   }
   if (memberships > 0) return memberWords.importCount[lang](memberships) + note;
-  return content?.refusesMail ? refusalWords.record[lang] : w.confirmTicked;
+  if (content?.refusesMail) return refusalWords.record[lang];
+  return asks ? w.confirmTicked : w.confirmCounts;
 }
 
 /** Ends the import's address when its preview was made again. */

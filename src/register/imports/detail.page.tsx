@@ -13,11 +13,13 @@ import type { JobOnRecord } from '#kit/jobs/progress.ts';
 import { Notice, type NoticeProps } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { askedPage, PageLinks } from '#kit/ui/paged.tsx';
+import { hasBenchmark } from '../benchmark/queries.ts';
 import { logoOffer } from '../logos/download.page.tsx';
 import { type Outcome, outcomes } from '../model/import-plan.rules.ts';
 import { isAlert, isFault } from '../model/import-row.rules.ts';
 import { importWords } from '../sources/messages.ts';
 import { importProgressPage, jobOnImport } from './batches/job.page.ts';
+import { benchmarkNotice } from './benchmark/notice.component.tsx';
 import { amountTotals } from './changes/amount-totals.queries.ts';
 import { Closed } from './changes/closed.component.tsx';
 import { isContactColumn } from './changes/contacts.rules.ts';
@@ -106,6 +108,7 @@ async function drawImport(visit: Visit, one: ImportNow): Promise<Response> {
       <>
         <SameFile visit={visit} before={before} />
         {one.state === 'applied' && (await logoOffer(visit))}
+        {await benchmarkNotice(visit, one)}
         {judged !== null && !one.holdsFacts && (await drawJudged(visit, one, judged))}
         <ImportSource visit={visit} one={one} />
         {one.state === 'applied' && (await undoSection(visit, one))}
@@ -114,10 +117,11 @@ async function drawImport(visit: Visit, one: ImportNow): Promise<Response> {
   });
 }
 
-function Confirmation({ visit, judged, preview }: { visit: Visit; judged: Judged; preview: Preview }): VNode {
+async function confirmation(visit: Visit, judged: Judged, preview: Preview): Promise<VNode> {
   const w = inLang(importStepsWords, visit.lang);
   const { created, updated, unchanged } = judged.counts;
-  const nothing = created + updated === 0 && !preview.dues?.items.length && !preview.content?.refusesMail;
+  const noRow = created + updated === 0 && !preview.dues?.items.length && !preview.content?.refusesMail;
+  const nothing = noRow && !(await hasBenchmark(visit.ctx.db, preview.draft.id));
   const why = isExport(preview.draft, judged.columns) ? summaryWords.unedited[visit.lang] : w.nothing;
   const hasForm = !nothing || preview.acceptable.length + preview.asked.length > 0;
   return (
@@ -145,7 +149,7 @@ async function drawJudged(visit: Visit, one: ImportNow, judged: Judged): Promise
   const preview = { ...(await previewOf(visit, one)), dues, content: { summary, rows, refusesMail } };
   return (
     <>
-      <Confirmation visit={visit} judged={judged} preview={preview} />
+      {await confirmation(visit, judged, preview)}
       <div class="row">
         <a class="button" data-kind="secondary" href={visit.href(`${importsPath}/${one.id}/colonnes`)}>
           {importStepsWords.changeColumns[visit.lang]}

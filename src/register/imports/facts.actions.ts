@@ -28,6 +28,8 @@ import { type SourceWriter, sourceWriter } from '../sources/batch.actions.ts';
 import { openWriter } from '../table/change.actions.ts';
 import { settleImport } from './apply.actions.ts';
 import { analyzeFilledTables } from './batches/statistics.actions.ts';
+import { citeRoundAmounts, keepBenchmark } from './benchmark/actions.ts';
+import { countRounds } from './benchmark/rules.ts';
 import { clearPreview, storeChoices } from './choices.actions.ts';
 import { markLocalSites } from './facts/local-sites.actions.ts';
 import { createCompanies, withPlaces, withProfiles } from './facts/new-companies.actions.ts';
@@ -36,6 +38,8 @@ import { storeList } from './facts/parts.actions.ts';
 import { checkingFrom, type FactsImport, findFactsImport, plannedImport } from './facts.queries.ts';
 import type { FactsPlan, PlannedFact } from './facts-plan.rules.ts';
 import { factsTable } from './facts-table.rules.ts';
+import { factsTarget } from './facts-target.rules.ts';
+import { columnsOf } from './perimeter/questions.rules.ts';
 import { storeJudged } from './preview.actions.ts';
 import { findImport, holdImport } from './queries.ts';
 import { undoBlockers } from './undo/blockers.queries.ts';
@@ -64,6 +68,9 @@ export async function previewFacts(
   const names = others.map((one) => one.name);
   const table = await factsTable(choices, rows, names, checkingFrom(ctx, 0, 70));
   const placed = await withPlaces(ctx, choices, rows, table);
+  const columns = columnsOf({ target: factsTarget, choices, rows });
+  const draft = { table, source: upload.source, confidential: false };
+  const counts = await countRounds(rows, columns, draft, civilDay(at));
   const { rows: tableRows, faults, ...layout } = await withProfiles(ctx, upload, choices, rows, placed);
   return runAction<null, 'NO_LONGER_A_DRAFT'>(ctx, {
     allowed: those(figurePermissions, 'figure.enter'),
@@ -78,6 +85,7 @@ export async function previewFacts(
           ${JSON.stringify(held.source)}::jsonb, ${Boolean(choices.answers['confidential'])}, 'draft', ${at}::timestamptz, ${mandateId}::uuid)`.execute(
         tx,
       );
+      await keepBenchmark(tx, held, choices, counts, Boolean(choices.answers['confidential']));
       const advance = checkingFrom(ctx, 70, 100);
       await storeList(tx, id, 'rows', tableRows, (done) => advance(done / Math.max(table.rows.length, 1)));
       await storeList(tx, id, 'faults', faults);
@@ -194,6 +202,7 @@ export async function applyFactsImport(
         await settleImport(tx, id, held.judged.counts, await storeSource(tx, held.source, at), mandateId, at);
       const origin = { importId: id, mandateId, at };
       await writePlan(ctx, tx, plan, created, origin, inTotal);
+      await citeRoundAmounts(tx, id, plan.facts, created);
       const dropped = plan.dropped.map(({ fact }) => fact.id).filter((one) => withdrawn.includes(one));
       await supersede(tx, 'fact', dropped, origin);
       await markLocalSites(writer, layout, 'local_site');

@@ -29,6 +29,7 @@ import { markQuestion, sourceGiven, sourceQuestions } from '../figures/source-fo
 import { importFaultWords, importWords } from '../sources/messages.ts';
 import { listedSources } from '../sources/queries.ts';
 import { importProgressPage, jobOnImport, takeImportTurn } from './batches/job.page.ts';
+import { benchmarkNotice } from './benchmark/notice.component.tsx';
 import { faultsOf } from './choice-faults.messages.ts';
 import { actorsTargetOf } from './choices.actions.ts';
 import { draftChoices, earlierChoices } from './choices.queries.ts';
@@ -340,12 +341,14 @@ export const previewForm: ActScreens = actScreens({
     const choices = upload && (await draftChoices(ctx.db, upload));
     const blockers = draft.state === 'applied' ? await undoBlockers(ctx.db, id) : null;
     const changes = [await headlineTable(visit, draft.plan?.headline), await versionSummary(visit, draft)];
-    return { ...draft, upload, choices, blockers, changes };
+    const benchmark = await benchmarkNotice(visit, { id, state: draft.state });
+    return { ...draft, upload, choices, blockers, changes, benchmark };
   },
   page: (visit, draft) => {
     const w = inLang(factImportWords, visit.lang);
     const steps = inLang(importStepsWords, visit.lang);
-    const isEmpty = ![...(draft.plan?.counts.keys() ?? [])].some(isStored) && !draft.plan?.dropped.length;
+    const hasFacts = [...(draft.plan?.counts.keys() ?? [])].some(isStored);
+    const isEmpty = !hasFacts && !draft.plan?.dropped.length && !draft.benchmark;
     const texts = {
       draft: {
         title: w.previewTitle,
@@ -372,6 +375,7 @@ export const previewForm: ActScreens = actScreens({
         {draft.plan && <FactsPublication lang={visit.lang} plan={draft.plan} upload={draft.upload} />}
         <FileLeftOut lang={visit.lang} one={draft.upload} choices={draft.choices} />
         {draft.changes}
+        {draft.benchmark}
         <Preview visit={visit} draft={draft} />
         <NotLocalRows visit={visit} rows={draft.leftOut.notLocal} />
       </>

@@ -24,6 +24,8 @@ import type { ImportTables } from '../model/tables.ts';
 import { mappedColumns } from './actors-target.rules.ts';
 import { keepPlan } from './batches/kept-plan.actions.ts';
 import { storeRows } from './batches/stored-rows.actions.ts';
+import { keepBenchmark } from './benchmark/actions.ts';
+import { countList } from './benchmark/rules.ts';
 import { actorsTargetOf, rowsOfFile, storeChoices } from './choices.actions.ts';
 import { asText, withUnits } from './column-values.rules.ts';
 import { listGain } from './headline/queries.ts';
@@ -118,6 +120,7 @@ export async function judgeImport(
   const kept = choices.columns.some(({ keep }) => keep) ? await all.where(rowFilter(choices.columns)) : all;
   const { plan, chosen } = await planWithChoices(ctx, draft, { target, choices, rows: kept, all }, advance);
   const gain = await listGain(ctx, civilDay(ctx.now()), plan, chosen.columns);
+  const counts = await countList(all.map(cellWriter(target, choices)), chosen.columns, chosen.defaultKind);
   const idOf = actorIds(orderedIds(ctx.now()));
   const event = { event: 'import.judged', subject: `register/import/${id}`, data: { ...plan.counts } };
   const done = await runAction<null, 'NO_LONGER_A_DRAFT'>(ctx, {
@@ -129,6 +132,13 @@ export async function judgeImport(
       const held = await holdImport(tx, acting.organisationId, id);
       if (held === null || !mayImport(held.state, 'judge')) return refuse('NO_LONGER_A_DRAFT');
       await storeRows(tx, { importId: id, idOf }, gain.rows, advance);
+      await keepBenchmark(
+        tx,
+        held,
+        choices,
+        counts,
+        chosen.columns.some(({ publicValues }) => publicValues),
+      );
       const { sheet, headerLine } = choices;
       await storeJudged(tx, id, {
         ...chosen,

@@ -30,6 +30,7 @@ export const importStepsWords = {
   },
   beforeTicks: { fr: '(avant vos choix ci-dessus)', en: '(before your choices above)' },
   confirmTicked: { fr: 'Importer les lignes cochées', en: 'Import the selected rows' },
+  confirmCounts: { fr: 'Importer les totaux de la liste', en: 'Import the list’s totals' },
   confirmHint: {
     fr: 'Les lignes refusées ne sont pas importées. Vous pourrez annuler tout l’import.',
     en: 'Rejected rows are not imported. You can undo the whole import later.',

@@ -11,6 +11,7 @@ import { found } from '#kit/http/stop.ts';
 import { inBatches, reportProgress } from '#kit/jobs/progress.ts';
 import { undoRefusalsOfList } from '#people/writes.ts';
 import { showValues, withdrawActors } from '../actors/values.actions.ts';
+import { removeBenchmark } from '../benchmark/actions.ts';
 import { importPermissions } from '../core/permissions.ts';
 import { removeDiscardedUploads } from '../core/uploads.writes.ts';
 import type { FieldAuthor } from '../fields/values.actions.ts';
@@ -149,6 +150,7 @@ export async function takeBack(
 export async function markUndone(tx: Tx, id: string, mandateId: string, at: Date): Promise<void> {
   await sql`update register.import set state = 'undone', undone_at = ${at}, undone_by = ${mandateId}::uuid
     where id = ${id}::uuid`.execute(tx);
+  await removeBenchmark(tx, id);
   await sql`delete from register.figure_choice where import_id = ${id}::uuid`.execute(tx);
 }
 
@@ -212,6 +214,7 @@ export async function abandonImport(
       const held = found(await holdImport(tx, acting.organisationId, id));
       if (!mayImport(held.state, 'abandon')) return refuse('NOT_A_DRAFT');
       await sql`select register.abandon_import(${id})`.execute(tx);
+      await removeBenchmark(tx, id);
       await discardFile(tx, held, at);
       forgetPlan(ctx, id);
       return ok(null);

@@ -13,7 +13,7 @@ export const settingsData: DataDeclaration = {
     'register.geocoding': { text: 'asked matched', merge: { actor_id: 'stays' } },
     'register.layer_tag': { plain: 'layer', text: 'tag' },
     'register.map_setting': { plain: 'country', text: 'city' },
-    'register.perimeter': { plain: 'codes' },
+    'register.perimeter': { plain: 'codes peers' },
     'register.subdomain_name': { plain: 'same_in_english', text: 'name_fr name_en' },
     'register.subdomain_withdrawal': { plain: 'moved_to value_ids', authors: { publishing: 'mandate_id' } },
   },

@@ -9,7 +9,6 @@ import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import type { Wording } from '../../../test/harness/wording.ts';
 import { onPeople, story } from '../../../test/harness/world.ts';
 import { columnWords } from '../columns/messages.ts';
-import { comparisonWords } from '../dashboards/comparison.messages.ts';
 import { lostFilterWords, viewWords } from '../saved-views/messages.ts';
 
 const table = '/territoire/acteurs';
@@ -116,9 +115,6 @@ onPeople('a public view that lost a filter gives no rows and says why', async (w
     page.notice('warning').shows(viewWords.blocked, reason);
     assert.doesNotMatch(page.root.querySelector('main')?.innerHTML ?? '', /\/integrer\/|\/acteurs\/\w/);
     (await visitor.get('/vues')).shows(reason);
-    const compared = `/acteurs/comparaison?a=vue-${slug}&b=vue-villes`;
-    (await visitor.get(compared)).shows(comparisonWords.VIEW_FILTER_LOST);
-    assert.equal((await visitor.get(compared.replace('?', '.csv?'))).status, 404);
   };
   assert.deepEqual([await isOpen('or'), await isOpen('villes')], [true, true]);
   await assertBlocked('roubaix', lostFilterWords.commune);

@@ -70,7 +70,7 @@ story('two territories list the same company, and each shows only its own regist
         /^\/(acteurs|relations|vues$|territoire\/(per|tax|arc|reg)|donnees\/registre)/.test(path),
     )
     .map(({ path }) => path.replace(':slug', 'kalray-2'))
-    .filter((path) => !/:|separation|comparaison\.|\.svg/.test(path));
+    .filter((path) => !/:|separation|\.svg/.test(path));
   assert.ok(paths.length > 50);
   for (const path of [
     ...paths,

@@ -24,7 +24,6 @@ const notExports = /(lignes|en-attente|openapi)\.json$|^\/territoires\//;
 const otherAddresses = [
   '/acteurs/chiffres.json?faits=oui',
   '/acteurs/chiffres.csv?faits=oui',
-  '/acteurs/comparaison.csv?a=&annee-a=2024&b=&annee-b=2025',
   '/jury/repetition/resultats.csv',
   '/jury/repetition/resultats.json',
   '/programme.json?annee=2025',

@@ -1,0 +1,98 @@
+import { peersMax } from './peers.rules.ts';
+
+export const comparisonWords = {
+  title: { fr: 'Comparaison', en: 'Comparison' },
+  lead: {
+    fr: 'Votre territoire et les autres, comptés dans le même fichier. Seule l’équipe voit cette page.',
+    en: 'Your territory and the others, counted from the same file. Only the team sees this page.',
+  },
+  coversCountry: {
+    fr: 'Cette liste couvre la France. Totem en garde les totaux par commune, sans aucun nom, pour comparer votre territoire aux autres.',
+    en: 'This list covers France. Totem keeps its totals for each town, without any name, to compare your territory with the others.',
+  },
+  see: { fr: 'Voir la comparaison', en: 'See the comparison' },
+  none: { fr: 'Pas encore de comparaison', en: 'Nothing to compare yet' },
+  noList: {
+    fr: 'Importez une liste qui couvre toute la France, sans la filtrer. Totem garde vos entreprises, et compte les autres sans garder leur nom.',
+    en: 'Import a list that covers all of France, without filtering it. Totem keeps your companies, and counts the others without keeping their names.',
+  },
+  importList: { fr: 'Importer une liste nationale', en: 'Import a national list' },
+  noPerimeter: {
+    fr: 'Pour se comparer, un territoire doit dire de quelles communes françaises il est fait.',
+    en: 'To be compared, a territory must say which French towns it is made of.',
+  },
+  isPrivate: {
+    fr: 'Cette liste est privée : sa source n’a ni adresse ni licence, ou ses lignes sont réservées à l’équipe. Aucun constat public ne peut en être tiré.',
+    en: 'This list is private: its source has no address or licence, or its rows are for the team only. No public finding can come from it.',
+  },
+  hasHidden: {
+    fr: 'Cette somme contient un montant qui n’est pas public : elle ne peut pas être publiée.',
+    en: 'This sum includes an amount that is not public, so it cannot be published.',
+  },
+  rank: {
+    fr: (rank: string, tie: boolean, size: string, group: string) =>
+      `${rank}${tie ? ' ex æquo' : ''} sur ${size} ${group}.`,
+    en: (rank: string, tie: boolean, size: string, group: string) =>
+      `${tie ? 'Joint ' : ''}${rank} of ${size} ${group}.`,
+  },
+  noRank: { fr: 'La liste n’a rien pour le territoire.', en: 'The list has nothing for the territory.' },
+  share: {
+    fr: (share: string, people: string) => `${share} de la liste, pour ${people} de la population.`,
+    en: (share: string, people: string) => `${share} of the list, with ${people} of the population.`,
+  },
+  average: {
+    fr: (value: string) => `Moyenne nationale : ${value}.`,
+    en: (value: string) => `National average: ${value}.`,
+  },
+  behind: { fr: 'Où le territoire est en retrait', en: 'Where the territory is behind' },
+  notBehind: {
+    fr: 'Nulle part, d’après cette liste et face à ces territoires.',
+    en: 'Nowhere, according to this list and against these places.',
+  },
+  behindPeers: {
+    fr: (name: string, own: string, ahead: string) => `${name} : ${own}, derrière ${ahead}.`,
+    en: (name: string, own: string, ahead: string) => `${name}: ${own}, behind ${ahead}.`,
+  },
+  behindCountry: {
+    fr: (name: string, own: string, all: string) => `${name} : ${own}, contre ${all} en France.`,
+    en: (name: string, own: string, all: string) => `${name}: ${own}, against ${all} in France.`,
+  },
+  wholeList: { fr: 'la moyenne nationale', en: 'the national average' },
+  sectors: { fr: 'Secteurs et mots-clés', en: 'Sectors and tags' },
+  sectorsOf: {
+    fr: (list: string) => `Secteurs et mots-clés de ${list}`,
+    en: (list: string) => `Sectors and tags in ${list}`,
+  },
+  noSpeciality: {
+    fr: 'Aucune spécialité : aucun secteur n’est assez présent ici pour que le hasard ne l’explique pas.',
+    en: 'No speciality: no sector is so frequent here that chance could not explain it.',
+  },
+  speciality: { fr: 'spécialité', en: 'speciality' },
+  sector: { fr: 'Secteur', en: 'Sector' },
+  here: { fr: 'Ici', en: 'Here' },
+  inFrance: { fr: 'Toute la liste', en: 'Whole list' },
+  shareHere: { fr: 'Part ici', en: 'Share here' },
+  shareInFrance: { fr: 'Part dans la liste', en: 'Share of the list' },
+  choosePeers: { fr: 'Choisir à qui se comparer', en: 'Choose who to compare with' },
+  peers: { fr: 'Territoires à comparer', en: 'Places to compare with' },
+  peersHint: {
+    fr: 'Un par ligne : Lyon, Rennes Métropole… Sans choix, Totem prend les plus proches par la population. Les rangs et les constats n’en dépendent pas.',
+    en: 'One per line: Lyon, Rennes Métropole… If this is blank, Totem takes the nearest in population. Ranks and findings do not depend on it.',
+  },
+  savePeers: { fr: 'Comparer', en: 'Compare' },
+} as const;
+
+export const peersRefusals = {
+  OTHER_KIND: {
+    fr: '« {text} » n’est pas de même nature que votre territoire. Donnez le nom d’une de ses communes.',
+    en: '“{text}” is not the same kind of place as your territory. Enter the name of one of its towns.',
+  },
+  OWN_PLACE: {
+    fr: '« {text} » recouvre votre territoire, au moins en partie. Retirez cette ligne.',
+    en: '“{text}” overlaps your territory. Remove this line.',
+  },
+  TOO_MANY_PEERS: {
+    fr: `Gardez ${peersMax} territoires au plus.`,
+    en: `Keep ${peersMax} places at most.`,
+  },
+} as const;

@@ -1,0 +1,23 @@
+import type { VNode } from 'preact';
+import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import { comparisonPath } from '../../benchmark/comparison.rules.ts';
+import { comparisonWords } from '../../benchmark/page.messages.ts';
+import { hasBenchmark } from '../../benchmark/queries.ts';
+
+/** Says that a list also gives a comparison, and leads to it once the list is imported. */
+export async function benchmarkNotice(
+  { ctx, lang, href }: Visit,
+  { id, state }: { readonly id: string; readonly state: string },
+): Promise<VNode | null> {
+  if (!(await hasBenchmark(ctx.db, id))) return null;
+  return (
+    <Notice kind="info" text={comparisonWords.coversCountry[lang]}>
+      {state === 'applied' && (
+        <p>
+          <a href={href(comparisonPath)}>{comparisonWords.see[lang]}</a>
+        </p>
+      )}
+    </Notice>
+  );
+}
