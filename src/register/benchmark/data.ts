@@ -4,7 +4,7 @@ export const benchmarkData: DataDeclaration = {
   purpose: 'contacts',
   tables: {
     'register.benchmark': {
-      plain: 'counts amounts',
+      plain: 'replaces counts amounts',
       text: 'source',
       download: { none: 'Counted from an imported list, of no use outside Totem' },
     },
