@@ -27,6 +27,7 @@ export { languageHint } from './search/language-hint.component.tsx';
 export { Marked, MatchingNotes, PartialMatches } from './search/matches.component.tsx';
 export { actorSuggestionsFor } from './search/suggested-actors.component.ts';
 export { actorSuggestions } from './search/suggestions.component.ts';
+export { FillLayersLink, mayFillLayers } from './settings/layers.component.tsx';
 export { summariesPath } from './settings/summaries-path.rules.ts';
 export {
   ShortlistBar,

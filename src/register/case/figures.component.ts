@@ -15,6 +15,7 @@ import { inBoth } from '../finding-model/finding.rules.ts';
 import { noteText } from '../finding-model/shown.rules.ts';
 import { directoryNote } from '../findings/directory.rules.ts';
 import { localActors } from '../model/local-filter.rules.ts';
+import { communesEdition } from '../places/communes.rules.ts';
 import { inhabitantsOf } from '../places/in-perimeter.rules.ts';
 import { countedPerimeter } from '../places/local-rows.queries.ts';
 import { largestEmployerShare, largestRaiserShare } from './figures.rules.ts';
@@ -72,7 +73,7 @@ export async function openingFigures(ctx: Ctx, lang: Lang): Promise<OpeningFigur
   if (own.length > 0) return own;
   const w = inLang(caseWords, lang);
   const perimeter = await countedPerimeter(ctx);
-  const note = w.population(perimeterName(perimeter)[lang]);
+  const note = w.population(perimeterName(perimeter)[lang], communesEdition);
   const sizes = [
     [inhabitantsOf(perimeter.codes), w.inhabitants],
     [perimeter.communes.size, w.communes],

@@ -21,8 +21,10 @@ export const caseWords = {
   inhabitants: { fr: 'habitants', en: 'inhabitants' },
   communes: { fr: 'communes', en: 'municipalities' },
   population: {
-    fr: (places: string) => `Communes et population légale selon l’INSEE. Périmètre\u00a0: ${places}.`,
-    en: (places: string) => `Municipalities and legal population according to INSEE. Area: ${places}.`,
+    fr: (places: string, year: number) =>
+      `Communes et population légale selon l’INSEE, édition ${year}. Périmètre\u00a0: ${places}.`,
+    en: (places: string, year: number) =>
+      `Municipalities and legal population according to INSEE, ${year} edition. Area: ${places}.`,
   },
   standing: { fr: 'Où en sommes-nous ?', en: 'How are we doing?' },
   allFigures: { fr: 'Tous les chiffres', en: 'All the figures' },

@@ -8,6 +8,9 @@ export interface Commune {
   readonly population: number;
 }
 
+/** The year of the installed version of `@etalab/decoupage-administratif`, as its README gives it. */
+export const communesEdition = 2026;
+
 /** A town of this size is known outside its department, and by the first words of its name. */
 export const largeTown = 10_000;
 

@@ -95,6 +95,7 @@ const tools: readonly Tool[] = [
   groupedTab('standing', 'figures', '/acteurs/comparaison', { fr: 'Comparaison', en: 'Comparison' }, [
     '/acteurs/comparaison',
   ]),
+  groupedTab('standing', 'figures', keptFindingsPath, findingWords.title),
   groupedTab('collection', 'figures', '/acteurs/faits-entreprises', overviewWords.title),
   groupedTab('collection', 'figures', countingPath, countingWords.tab),
   setting('/territoire/perimetre/modifier', settingsWords.editPerimeter, {

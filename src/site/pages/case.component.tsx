@@ -7,8 +7,10 @@ import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import {
+  FillLayersLink,
   FindingCard,
   FindingDrawing,
+  mayFillLayers,
   type OpeningFigure,
   openingFigures,
   plainCounts,
@@ -20,6 +22,7 @@ import {
   findingsPath,
   keptFindings,
   noteText,
+  publicFindingPath,
   registerPermissions,
   sentenceOf,
 } from '#register/public.ts';
@@ -37,7 +40,8 @@ export interface PageCase {
   readonly banner?: { readonly section: Section; readonly figures: readonly OpeningFigure[] } | undefined;
   /** The others. */
   readonly sections: readonly Section[];
-  readonly cards: readonly ShownFinding[];
+  /** Kept findings, or plain counts, which have no key. */
+  readonly cards: readonly (ShownFinding & { readonly key?: string })[];
   /** The kept finding that is the title of the champions. */
   readonly leading?: Finding | undefined;
   readonly steps?: Finding | undefined;
@@ -131,12 +135,16 @@ export async function findings(
     <>
       <div class="finding-cards" data-count={cards.length}>
         {cards.map((one, at) => (
-          <FindingCard
-            key={at}
-            finding={one}
-            lang={lang}
-            noteNumber={notes.indexOf(noteText(one, lang)) + 1}
-          />
+          <FindingCard key={at} finding={one} lang={lang} noteNumber={notes.indexOf(noteText(one, lang)) + 1}>
+            {one.key && (
+              <p class="case-share no-print">
+                <a href={visit.href(publicFindingPath(one.key))}>
+                  {w.share}
+                  <span class="visually-hidden">, {sentenceOf(one, lang)}</span>
+                </a>
+              </p>
+            )}
+          </FindingCard>
         ))}
       </div>
       {may(visit.viewer, registerPermissions, 'register.configure') && (
@@ -149,8 +157,13 @@ export async function findings(
   return { title: w.findings, body };
 }
 
-export async function chain({ lang }: Visit, _: Section, { steps }: PageCase): Promise<Highlight | null> {
-  if (!steps) return null;
+/** While the companies have no layer, the team alone sees the section, with the way to give them one. */
+export async function chain(visit: Visit, _: Section, { steps, cards }: PageCase): Promise<Highlight | null> {
+  const { lang } = visit;
+  if (!steps)
+    return cards.length > 0 && mayFillLayers(visit)
+      ? { title: highlightWords.chain[lang], body: <FillLayersLink visit={visit} /> }
+      : null;
   return {
     title: sentenceOf(steps, lang),
     body: <FindingDrawing picture={steps.picture} lang={lang} />,

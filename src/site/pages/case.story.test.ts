@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { findingsPath } from '#register/public.ts';
 import { beginImport, checkColumns, confirmImport } from '../../../test/harness/import-steps.ts';
 import { newUser } from '../../../test/harness/site-steps.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
@@ -52,6 +53,21 @@ onPeople(
       '6 font du logiciel',
     ]);
     counted.lacks(highlightWords.chooseFindings);
+
+    for (const finding of ['champions-funds', 'chain'])
+      (await lead.post(findingsPath, { act: 'keep', finding })).withStatus(200);
+    const kept = await visitor.get('/territoire');
+    assert.deepEqual(textsOf(kept, '[data-kind=champions] h2, [data-kind=chain] h2'), [
+      'Les 5 entreprises les mieux financées ont levé 86 % des fonds connus',
+      '6 entreprises font du matériel et 6 font du logiciel',
+    ]);
+    assert.match(
+      textsOf(kept, '[data-kind=champions] .case-caption')[0] ?? '',
+      /Une seule entreprise fait 78 %/,
+    );
+    const marks = kept.root.querySelectorAll('sup a').map((one) => one.getAttribute('href'));
+    const notes = kept.root.querySelectorAll('.case-notes li').map((one) => `#${one.id}`);
+    assert.deepEqual([...new Set(marks)], notes);
 
     const home = await lead.get('/mon-espace');
     assert.match(textsOf(home, '.standing')[0] ?? '', /Entreprises ?12 ?\+1 en 3 ans/);

@@ -3,6 +3,7 @@ export const highlightWords = {
   totals: { fr: 'Chiffres clés', en: 'Key figures' },
   findings: { fr: 'Ce que disent les chiffres', en: 'What the figures say' },
   chooseFindings: { fr: 'Choisir les constats', en: 'Choose the findings' },
+  share: { fr: 'Partager', en: 'Share' },
   chain: { fr: 'Qui fait quoi', en: 'Who does what' },
   landscape: { fr: 'Voir le paysage', en: 'See the landscape' },
   notes: { fr: 'Définitions et sources', en: 'Definitions and sources' },
