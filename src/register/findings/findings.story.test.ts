@@ -8,6 +8,7 @@ import { apiAs } from '../../../test/harness/api-client.ts';
 import { findingCard as cardOf } from '../../../test/harness/finding-steps.ts';
 import { importLines } from '../../../test/harness/link-steps.ts';
 import { leadInGrenoble } from '../../../test/harness/list-versions.ts';
+import { importPublicList, nationalList } from '../../../test/harness/national-list.ts';
 import { draftReport, publishReport } from '../../../test/harness/report-steps.ts';
 import type { SeenPart } from '../../../test/harness/seen-part.ts';
 import { deliveredMail } from '../../../test/harness/sent-mail.ts';
@@ -164,4 +165,10 @@ onPeople('a report and a mailing take a kept finding, and a published report kee
   await close(lead, 0, 1);
   (await world.visitor().get('/rapports-annuels/2026')).shows(sentence, 'C’est un minimum');
   (await write()).shows(linkWords.unpublished).lacks(sentence);
+});
+
+onPeople('a territory with a national list and no speciality is told so', async (world) => {
+  const lead = await leadInGrenoble(world);
+  await importPublicList(lead, nationalList(0));
+  (await lead.get(findingsPath)).shows(w.noSpeciality).lacks(w.noList);
 });
