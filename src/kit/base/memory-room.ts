@@ -71,3 +71,13 @@ export function dropUnusedValues(ms: number): void {
   const since = performance.now() - ms;
   for (const store of stores) store.deref()?.dropUnused(since);
 }
+
+/** For a part of a page that must open without it. */
+export async function noneIfMemoryShort<Item>(read: Promise<readonly Item[]>): Promise<readonly Item[]> {
+  try {
+    return await read;
+  } catch (error) {
+    if (error instanceof MemoryShort) return [];
+    throw error;
+  }
+}

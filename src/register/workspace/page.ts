@@ -1,5 +1,6 @@
 import { counted } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
+import { noneIfMemoryShort } from '#kit/base/memory-room.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -200,7 +201,9 @@ export const workspace: SourceWithCards = {
       ? [await followUpRows(visit)]
       : [],
   summaries: async (visit) =>
-    visit.ctx.territory && may(visit.viewer, registerPermissions, 'actor.edit') ? standingCards(visit) : [],
+    visit.ctx.territory && may(visit.viewer, registerPermissions, 'actor.edit')
+      ? noneIfMemoryShort(standingCards(visit))
+      : [],
   happenings: async (ctx, viewer) =>
     ctx.territory && may(viewer, registerPermissions, 'actor.edit') ? communityHappenings(ctx) : [],
   changes: (viewer) => (may(viewer, registerPermissions, 'actor.edit') ? changes : []),
@@ -228,7 +231,7 @@ export const workspace: SourceWithCards = {
         countDoubts(ctx, civilDay(ctx.now())),
       ]);
     const stale = [...staleByKind.values()].reduce((a, b) => a + b, 0);
-    const withdrawn = (await checkedFindings(ctx)).filter((one) => one.withdrawal);
+    const withdrawn = (await noneIfMemoryShort(checkedFindings(ctx))).filter((one) => one.withdrawal);
     return [
       ...queue(accessReviewPath, (await readUnreviewedAccess(ctx)).length, mergeAccessWords.reviewTitle),
       ...queue(addressQuestionsPath, (await readAddressQuestions(ctx)).length, addressQuestionWords.title),
