@@ -90,6 +90,9 @@ export function coversCountry(places: readonly (string | null)[]): boolean {
   return placed >= placedMin && 2 * placed > places.length && regions.size >= regionsMin && isSpread;
 }
 
+/** Lists write a small amount, such as 0.01 M€, where they do not know it. */
+const unknownCentsMax = 1_000_000;
+
 export function countCompanies(
   companies: readonly ListedCompany[],
   subject: ListCounts['subject'],
@@ -110,7 +113,9 @@ export function countCompanies(
       ),
       founded: founded ? { [founded]: 1 } : {},
       raised: Object.fromEntries(
-        Object.entries(raised).map(([period, cents]) => [period, { cents, companies: 1, largest: cents }]),
+        Object.entries(raised)
+          .filter(([, cents]) => cents > unknownCentsMax)
+          .map(([period, cents]) => [period, { cents, companies: 1, largest: cents }]),
       ),
     });
   }

@@ -73,10 +73,34 @@ test('a sum says what one company weighs, and draws no place of one or two compa
     funds.caveat?.en ?? '',
     /accounts for 95\s?%.*Without it, the territory would rank 3rd.*Nantes/,
   );
+  assert.match(sentenceOf(funds, 'en'), /^Ranked 1st .*, but 3rd without its top company$/);
   assert.deepEqual(
     funds.picture.items.map(({ label }) => label.fr),
     ['Grenoble', 'Lyon'],
   );
+});
+
+test('a rank says who is almost level, and a very small amount is unknown', () => {
+  const found = findings([
+    ...companies(grenoble, 5, 'health', 2e6),
+    ...companies(grenoble, 2, 'health', 1e4),
+    ...companies(lyon, 6, 'health', 1.6e6),
+  ]);
+  for (const key of ['rank-companies-1', 'rank-funds-all-1'])
+    assert.match(found.get(key)?.caveat?.en ?? '', /Almost level with: Lyon/);
+  assert.doesNotMatch(found.get('rank-density-1')?.caveat?.en ?? '', /Almost/);
+  assert.match(found.get('rank-funds-all-1')?.note.definition.en ?? '', /for 5 of its 7 /);
+});
+
+test('a speciality gives the share outside a place that fills the list', () => {
+  const found = findings([
+    ...companies(grenoble, 20, 'robotics'),
+    ...companies(lyon, 100, 'robotics'),
+    ...companies(lyon, 80),
+    ...companies(paris, 800),
+  ]);
+  const speciality = [...found.values()].find(({ kind }) => kind === 'speciality');
+  assert.match(speciality?.caveat?.en ?? '', /Without Paris, the share in France is 60\s?%/);
 });
 
 test('a perimeter of several EPCI is compared as one, and says so', () => {

@@ -7,10 +7,12 @@ import { type Area, type Comparison, ownTally } from './comparison.rules.ts';
 import { sumOfTallies } from './counts.rules.ts';
 import {
   barsOf,
+  closeBehind,
   isTooFew,
   labelOf,
   type Measure,
   measuresOf,
+  rankWithoutLargest,
   shareText,
   standingOf,
 } from './measures.rules.ts';
@@ -60,10 +62,33 @@ function rankSentence(comparison: Comparison, measure: Measure, rank: number, ti
         en: `Taken as one, ${place.en} against {others}`,
       }
     : { fr: `Au ${place.fr} des {group}`, en: `Ranked ${place.en} of {group}` };
+  const without =
+    rankWithoutLargest(comparison, measure) === null
+      ? { fr: '', en: '' }
+      : {
+          fr: ', mais au {without} sans sa première entreprise',
+          en: ', but {without} without its top company',
+        };
   return {
-    fr: `${among.fr} ${group.fr}${after.fr} pour ${measure.phrase.fr} la liste {list}`,
-    en: `${among.en} ${group.en}${after.en} for ${measure.phrase.en} the list {list}`,
+    fr: `${among.fr} ${group.fr}${after.fr} pour ${measure.phrase.fr} la liste {list}${without.fr}`,
+    en: `${among.en} ${group.en}${after.en} for ${measure.phrase.en} the list {list}${without.en}`,
   };
+}
+
+function closeCaveat(comparison: Comparison, measure: Measure): Said | false {
+  const close = closeBehind(comparison, measure);
+  const names = inBoth((lang) =>
+    close
+      .slice(0, 3)
+      .map((one) => labelOf(one, comparison)[lang])
+      .join(', '),
+  );
+  return (
+    close.length > 0 && {
+      fr: `Presque à égalité avec\u00a0: ${names.fr}${close.length > 3 ? '…' : '.'}`,
+      en: `Almost level with: ${names.en}${close.length > 3 ? '…' : '.'}`,
+    }
+  );
 }
 
 /** What would make a true rank misleading if it went unsaid. */
@@ -95,6 +120,7 @@ function rankFinding(comparison: Comparison, measure: Measure): Finding[] {
   const [count, names] = [numberText(isComposite ? group.length : size), groupName(comparison)];
   const reserve = rankCaveat(comparison, measure, rank);
   const isCut = rank > barsMax;
+  const without = rankWithoutLargest(comparison, measure);
   return [
     {
       key: `rank-${measure.key}-${list.key}`,
@@ -106,8 +132,9 @@ function rankFinding(comparison: Comparison, measure: Measure): Finding[] {
         figure: measure.text(measure.of(own)),
         list: listName(comparison),
         ...(ahead[0] && { first: labelOf(ahead[0], comparison) }),
+        ...(without !== null && { without: rankText(without) }),
       },
-      claim: `${rank} ${tied} ${comparison.floor} ${ahead.slice(0, 3).map(({ code }) => code)}`,
+      claim: `${rank} ${tied} ${without} ${comparison.floor} ${ahead.slice(0, 3).map(({ code }) => code)}`,
       caption: {
         fr: `${measure.name.fr}, ${isComposite ? 'face à' : 'parmi les'} ${count.fr} ${names.fr}${isCut ? '\u00a0: les six en tête, puis le territoire' : ''}`,
         en: `${measure.name.en}, ${isComposite ? 'against' : 'among the'} ${count.en} ${names.en}${isCut ? ': the top six, then the territory' : ''}`,
@@ -120,7 +147,12 @@ function rankFinding(comparison: Comparison, measure: Measure): Finding[] {
           measure,
         ),
       },
-      caveat: joined(perimeterCaveat(comparison), sumCaveat(comparison, drawn, measure), reserve),
+      caveat: joined(
+        perimeterCaveat(comparison),
+        closeCaveat(comparison, measure),
+        sumCaveat(comparison, drawn, measure),
+        reserve,
+      ),
       note: noteOf(comparison, sumDefinition(comparison, measure)),
       isPublishable: mayPublish(comparison, measure),
       strength: Math.max(
@@ -131,7 +163,7 @@ function rankFinding(comparison: Comparison, measure: Measure): Finding[] {
             ? 72
             : 62) -
           4 * Math.min(rank - 1, 12) -
-          (reserve ? 15 : 0) -
+          (reserve || without !== null ? 15 : 0) -
           (measure.period ? 4 : 0),
       ),
     },
@@ -148,6 +180,21 @@ function shareBars(comparison: Comparison, { at }: TagShare): Pick<Finding, 'pic
   const whole = { label: benchmarkWords.wholeList, value: of(country), text: shareText(of(country)) };
   const items = barsOf(comparison, leaders(own, large, of, barsMax - 1), { of, text: shareText });
   return { picture: { kind: 'bars', items: [...items, whole] } };
+}
+
+/** One place may fill most of a list. Says the share elsewhere, if the territory then stands out much less. */
+function elsewhereCaveat(comparison: Comparison, { at, total }: TagShare): Said | false {
+  const { others, country } = comparison;
+  const large = others.find(({ tally }) => 3 * tally.companies > country.tally.companies);
+  if (!large) return false;
+  const share = (total - (large.tally.tags[at] ?? 0)) / (country.tally.companies - large.tally.companies);
+  const [name, text] = [labelOf(large, comparison), shareText(share)];
+  return (
+    share > (1.25 * total) / country.tally.companies && {
+      fr: `Hors ${name.fr}, la part en France est de ${text.fr}.`,
+      en: `Without ${name.en}, the share in France is ${text.en}.`,
+    }
+  );
 }
 
 function specialityFinding(comparison: Comparison, speciality: TagShare, position: number): Finding {
@@ -179,8 +226,8 @@ function specialityFinding(comparison: Comparison, speciality: TagShare, positio
           en: `{sector}: {count} of the {total} ${many.en} that the list {list} locates in France are here`,
         }
       : {
-          fr: `{sector}\u00a0: {share} des ${many.fr} d’ici dans la liste {list}, contre {national} en France`,
-          en: `{sector}: {share} of local ${many.en} in the list {list}, against {national} in France`,
+          fr: `{sector}\u00a0: la liste {list} y classe {count} ${many.fr} d’ici, soit {share}, contre {national} en France`,
+          en: `{sector}: the list {list} gives this tag to {count} local ${many.en}, or {share}, against {national} in France`,
         },
     values,
     claim: `${Math.floor((10 * count) / own.tally.companies)} ${Math.floor((10 * count) / total)} ${Math.floor(ratio)}`,
@@ -191,6 +238,7 @@ function specialityFinding(comparison: Comparison, speciality: TagShare, positio
     ...(isConcentrated ? { picture: { kind: 'dots', count, total } } : shareBars(comparison, speciality)),
     caveat: joined(
       perimeterCaveat(comparison),
+      !isConcentrated && elsewhereCaveat(comparison, speciality),
       isConcentrated &&
         left > 0 && {
           fr: `La liste en compte ${left} de plus, à l’étranger ou sans commune reconnue.`,

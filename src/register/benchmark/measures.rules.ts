@@ -41,9 +41,7 @@ function periodsOf({ country }: Comparison): string[] {
 
 function fundsMeasures(period: string): Measure[] {
   const when =
-    period === toDate
-      ? { fr: 'depuis la création', en: 'to date' }
-      : { fr: `en ${period}`, en: `in ${period}` };
+    period === toDate ? { fr: 'au total', en: 'in total' } : { fr: `en ${period}`, en: `in ${period}` };
   return [true, false].map((isPerInhabitant) => {
     const fr = `levés ${when.fr}${isPerInhabitant ? ', par habitant' : ''}`;
     const en = `raised ${when.en}${isPerInhabitant ? ' per inhabitant' : ''}`;
@@ -104,6 +102,25 @@ export function isTooFew({ tally }: Area, { period }: Pick<Measure, 'period'>): 
 export function largestShare({ tally }: Area, { period = '' }: Pick<Measure, 'period'>): number | null {
   const sum = tally.raised[period];
   return sum && 3 * sum.largest > sum.cents ? sum.largest / sum.cents : null;
+}
+
+/** The territory's rank without the company that raised most, if it is then lower. */
+export function rankWithoutLargest({ own, group }: Comparison, measure: Measure): number | null {
+  const sum = own.tally.raised[measure.period ?? ''];
+  if (!sum || isTooFew(own, measure)) return null;
+  const rankAt = (part: number): number =>
+    1 + group.filter((one) => measure.of(one) > part * measure.of(own)).length;
+  const rank = rankAt(1 - sum.largest / sum.cents);
+  return rank > rankAt(1) ? rank : null;
+}
+
+/** The places just behind the territory: by one of its companies, or by a tenth of a sum. */
+export function closeBehind({ own, group }: Comparison, measure: Measure): Area[] {
+  const value = measure.of(own);
+  const least = value * (measure.period ? 0.9 : (own.tally.companies - 1.001) / own.tally.companies);
+  return group.filter(
+    (one) => measure.of(one) < value && measure.of(one) >= least && !isTooFew(one, measure),
+  );
 }
 
 export function labelOf(area: Area, { own, isComposite }: Comparison): Said {

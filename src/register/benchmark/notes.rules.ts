@@ -3,7 +3,15 @@ import { counted } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { type FindingNote, inBoth } from '../finding-model/finding.rules.ts';
 import type { Area, Comparison } from './comparison.rules.ts';
-import { isTooFew, labelOf, largestShare, type Measure, shareText } from './measures.rules.ts';
+import { toDate } from './counts.rules.ts';
+import {
+  isTooFew,
+  labelOf,
+  largestShare,
+  type Measure,
+  rankWithoutLargest,
+  shareText,
+} from './measures.rules.ts';
 import { benchmarkWords, levels, numberText, rankText } from './words.rules.ts';
 
 export function listName({ list }: Comparison): Said {
@@ -40,11 +48,10 @@ export function perimeterCaveat({ list, places, isComposite, level }: Comparison
 export function sumCaveat(comparison: Comparison, areas: readonly Area[], measure: Measure): Said | null {
   const names = (some: readonly Area[]): Said =>
     inBoth((lang) => some.map((one) => labelOf(one, comparison)[lang]).join(', '));
-  const { own, group, list } = comparison;
+  const { own, list } = comparison;
   const share = isTooFew(own, measure) ? null : largestShare(own, measure);
-  const rankAt = (part: number): number =>
-    1 + group.filter((one) => measure.of(one) > part * measure.of(own)).length;
-  const without = share !== null && rankAt(1 - share) > rankAt(1) && rankText(rankAt(1 - share));
+  const lower = rankWithoutLargest(comparison, measure);
+  const without = share !== null && lower !== null && rankText(lower);
   const few = areas.filter((one) => isTooFew(one, measure));
   const led = areas.filter((one) => one !== own && !few.includes(one) && largestShare(one, measure) !== null);
   return joined(
@@ -64,6 +71,10 @@ export function sumCaveat(comparison: Comparison, areas: readonly Area[], measur
       fr: `Somme non montrée, car elle vient d’une ou deux entreprises\u00a0: ${names(few).fr}.`,
       en: `Not shown, as the sum comes from one or two companies: ${names(few).en}.`,
     },
+    measure.period === toDate && {
+      fr: 'Ces totaux peuvent inclure des prêts et des subventions, et être plus anciens que la liste.',
+      en: 'These totals may include loans and grants, and may be older than the list.',
+    },
     measure.period === list.day.slice(0, 4) && {
       fr: 'L’année peut être incomplète dans la liste.',
       en: 'The list may not cover the whole year.',
@@ -75,9 +86,10 @@ export function coverageText({ list, country }: Comparison): Said {
   const { unplaced, abroad } = list.counts;
   const [placed, away] = [numberText(country.tally.companies), numberText(abroad)];
   const unknown = unplaced.companies - abroad;
+  const isOfRounds = list.counts.subject === 'funded';
   return {
-    fr: `La liste, qui n’est pas un recensement, situe ${placed.fr} entreprises dans une commune française. Elle en a aussi ${numberText(unknown).fr} sans commune reconnue et ${away.fr} à l’étranger, qui ne sont pas comptées.`,
-    en: `The list, which is not a census, places ${placed.en} companies in a French town. It also has ${counted(unknown, 'en', 'company', 'companies')} without a recognised town and ${away.en} abroad, which are not counted.`,
+    fr: `La liste, qui n’est pas un recensement, situe ${placed.fr} entreprises dans une commune française. Elle en a aussi ${numberText(unknown).fr} sans commune reconnue et ${away.fr} à l’étranger, qui ne sont pas comptées.${isOfRounds ? ' Une ligne qui n’est pas une levée de fonds, comme un prix ou un programme, ne compte pas.' : ''}`,
+    en: `The list, which is not a census, places ${placed.en} companies in a French town. It also has ${counted(unknown, 'en', 'company', 'companies')} without a recognised town and ${away.en} abroad, which are not counted.${isOfRounds ? ' A row that is not a funding round, such as a prize or a programme, does not count.' : ''}`,
   };
 }
 
@@ -109,7 +121,7 @@ export function sumDefinition({ own }: Comparison, { period }: Measure): Said | 
     numberText(own.tally.companies),
   ];
   return {
-    fr: `Seuls comptent les montants que la liste donne en euros\u00a0: ici, pour ${known.fr} de ses entreprises sur ${all.fr}.`,
-    en: `Only the amounts that the list gives in euros count: here, for ${known.en} of its ${all.en} companies.`,
+    fr: `Seuls comptent les montants de plus de 10\u202f000\u00a0€ que la liste donne en euros\u00a0: ici, pour ${known.fr} de ses entreprises sur ${all.fr}.`,
+    en: `Only the amounts of over €10,000 that the list gives in euros count: here, for ${known.en} of its ${all.en} companies.`,
   };
 }
