@@ -139,7 +139,7 @@ onEmpty(
 
     assert.equal(await names(world, 'sort=headcount'), 'Alpha,Beta,Gamma,Delta');
     assert.equal(await names(world, 'sort=raised'), 'Gamma,Alpha,Beta,Delta');
-    assert.equal(await names(world, 'headcountMax=150'), 'Beta,Gamma');
+    assert.equal(await names(world, 'headcountMax=150&sort=name'), 'Beta,Gamma');
     assert.equal(await names(world, 'headcountMin=100&raisedMin=5+000+000&kind=startup'), 'Alpha');
     assert.equal(await names(world, 'q=beta&headcountMin=151'), '');
     assert.deepEqual(await total(world, 'effectif', '2025', '?headcountMax=150'), ['163', '2']);
