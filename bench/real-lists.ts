@@ -116,9 +116,10 @@ function questionsOn(page: SeenPage): string[] {
 export async function importList(
   lead: Visitor,
   { text, file, answers }: Pick<RealList, 'text' | 'file' | 'answers'>,
+  begin: typeof sendOwnFile = sendOwnFile,
 ): Promise<number> {
   const questions = new Set<string>();
-  let page = await sendOwnFile(lead, text, file);
+  let page = await begin(lead, text, file);
   for (let turn = 0; page.path.includes('/colonnes'); turn += 1) {
     assert.ok(turn < 4, `${file} waits for an answer: ${page.text.slice(0, 1500)}`);
     for (const name of questionsOn(page)) questions.add(name);

@@ -48,6 +48,7 @@ import { benchStory } from './story.ts';
 import { benchTableBrowser } from './table-browser.ts';
 import { benchTableFirstUse } from './table-first-use.ts';
 import { benchTableMemory } from './table-memory.ts';
+import { benchTerritoryPage } from './territory-page.ts';
 import { benchUnitSearch } from './unit-search.ts';
 import { benchVerify } from './verify.ts';
 import { benchWordFiles } from './word-files.ts';
@@ -88,6 +89,7 @@ const benches = {
   'actor-table': benchActorTable,
   'table-browser': benchTableBrowser,
   'table-first-use': benchTableFirstUse,
+  'territory-page': benchTerritoryPage,
   'table-memory': benchTableMemory,
   'stock-import': benchStockImport,
   'stock-filter': benchStockFilter,
