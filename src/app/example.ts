@@ -13,6 +13,7 @@ import { loadRegisterExample } from '#register/example/actors.example.ts';
 import { loadCompaniesExample } from '#register/example/companies.example.ts';
 import { loadContoursExample } from '#register/example/contours.example.ts';
 import { loadFiguresExample } from '#register/example/figures.example.ts';
+import { keepExampleFindings } from '#register/example/findings.example.ts';
 import { loadLogosExample } from '#register/logos/logos.example.ts';
 import { loadSiteExample } from '#site/example/example.ts';
 
@@ -37,7 +38,7 @@ const parts: readonly { readonly name: string; readonly load: ExampleLoader }[] 
   { name: 'call', load: loadCallExample },
   { name: 'network', load: loadNetworkExample },
   { name: 'company', load: loadCompanyExample },
-  { name: 'site', load: loadSiteExample },
+  { name: 'site', load: (ctx) => loadSiteExample(ctx, keepExampleFindings) },
 ];
 
 /** Loads the Grenoble example, part by part, telling how many rows each brought. Loading twice changes nothing. */

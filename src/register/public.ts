@@ -226,7 +226,7 @@ export { asMinimum, latestTotal, sumSaid, sumShort, sumText, widelyKnown } from 
 export { type Finding, inBoth, sentenceOf } from './finding-model/finding.rules.ts';
 export { datedSource, itemsOf as findingItems, noteText, remarkText } from './finding-model/shown.rules.ts';
 export { findingsPath, publicFindingPath } from './findings/kept.rules.ts';
-export { directoryChain, proposedFindings } from './findings/proposals.queries.ts';
+export { directoryChain } from './findings/proposals.queries.ts';
 export { keptFinding, keptFindings } from './findings/queries.ts';
 
 export { languageOf } from './imports/proposals/summaries.rules.ts';

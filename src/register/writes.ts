@@ -66,5 +66,4 @@ export async function returnIntroductions(tx: Tx, origins: readonly string[], to
     where first_mission = any(${origins}::text[])`.execute(tx);
 }
 
-export { keepFindings } from './findings/actions.ts';
 export { addViews, storeViewCounting } from './page-views/writes.ts';

@@ -9,7 +9,7 @@ import { loadSiteExample } from './example/example.ts';
 import { findPage } from './pages/queries.ts';
 
 story('every part of the example’s pages goes through the forms unchanged', async (world) => {
-  assert.equal(await loadSiteExample(world.ctx), 0);
+  assert.equal(await loadSiteExample(world.ctx, () => assert.fail('the example is loaded already')), 0);
   const ctx = { ...world.ctx, territory: (await mainOrganisation(world.ctx, 'territory')) ?? assert.fail() };
   for (const name of ['home', 'territory', 'programme'] as const) {
     const editor = newUser(

@@ -18,8 +18,9 @@ export async function citizenReadsWhy(street: Street): Promise<void> {
   await citizen.unfolds('Emplois du numérique');
   const rivals = citizen.part('Emplois du numérique : 7 valeurs différentes');
   assert.match(await wordsOf(rivals), /30 000 emplois.*40 000 emplois.*15 000 emplois/);
+  await citizen.reads('Nombre d’emplois que chaque source rattache au numérique grenoblois.');
   const proof = await wordsOf(rivals);
-  for (const term of ['Définition', 'Périmètre', 'Source', 'Date']) assert.ok(proof.includes(term), proof);
+  for (const term of ['Périmètre', 'Source', 'Date']) assert.ok(proof.includes(term), proof);
   assert.match(proof, /AEPI, Grenoble-Isère.*juin 2014/);
 
   await citizen.follows('Le programme', menuOf(citizen));

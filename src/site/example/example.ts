@@ -6,8 +6,6 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { nobody, type Role, type Viewer } from '#kit/context/viewer.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { findScopeBySlug } from '#people/public.ts';
-import { proposedFindings } from '#register/public.ts';
-import { keepFindings } from '#register/writes.ts';
 import type { Identity } from '../core/identity.rules.ts';
 import type { Contacts } from '../core/legal.rules.ts';
 import type { PageContent } from '../core/page.rules.ts';
@@ -34,7 +32,10 @@ interface SiteExample {
 }
 
 /** Loads `example/site.json` through the actions that the forms use. Answers how many things were added. */
-export async function loadSiteExample(ctx: Ctx): Promise<number> {
+export async function loadSiteExample(
+  ctx: Ctx,
+  keepFindings: (ctx: Ctx, keys: readonly string[]) => Promise<Result<null, string>>,
+): Promise<number> {
   const db = ctx.db.withTables<SiteTables>();
   // The identity is saved last, so a load that was interrupted resumes.
   if (await db.selectFrom('site.identity').select('territory_id').executeTakeFirst()) return 0;
@@ -78,9 +79,7 @@ export async function loadSiteExample(ctx: Ctx): Promise<number> {
       await savePage(site, editor, { name, number: 0 }, example.pages[name], exampleId(`page/${name}`)),
     );
   }
-  const proposed = await proposedFindings(own);
-  const kept = example.findings.flatMap((key) => proposed.filter((one) => one.key === key));
-  results.push(await keepFindings(own, kept, null));
+  results.push(await keepFindings(own, example.findings));
   results.push(await saveLegalSetting(ctx, 'contacts', example.contacts));
   results.push(await saveIdentity(own, lead, example.identity));
   return results.filter((result) => result.ok).length;
