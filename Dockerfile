@@ -1,5 +1,5 @@
 # Builds the same package as `npm pack`, with the locked production dependencies. See docs/OPERATIONS.md.
-ARG NODE_IMAGE=node:24-bookworm-slim
+ARG NODE_IMAGE=node:26-bookworm-slim
 
 FROM ${NODE_IMAGE} AS build
 WORKDIR /build

@@ -32,7 +32,7 @@ export async function benchImportPeer(say: (line: string) => void): Promise<void
     mkdirSync(kept, { recursive: true });
     const node = findNode22(kept);
     const home = installDirectus(kept, node);
-    say(`Directus ${directusVersion}, both on Node 22, ${server.version.split(' ', 2).join(' ')}`);
+    say(`Directus ${directusVersion} on Node 22, ${server.version.split(' ', 2).join(' ')}`);
     say('| Rows | Totem, from upload to done | Directus | Totem ÷ Directus | In each round |');
     say('|---|---|---|---|---|');
     for (const count of importSizes) {
@@ -40,7 +40,7 @@ export async function benchImportPeer(say: (line: string) => void): Promise<void
       const theirs: number[] = [];
       for (let round = 0; round < rounds; round += 1) {
         const data = join(folder, `${count}-${round}`);
-        ours.push(await timeTotem(node, data, await freshDatabase(server), count));
+        ours.push(await timeTotem(data, await freshDatabase(server), count));
         theirs.push(await timeDirectus({ node, home, databaseUrl: await freshDatabase(server) }, count));
       }
       say(lineOf(count, ours, theirs));
@@ -57,8 +57,8 @@ function lineOf(count: number, ours: readonly number[], theirs: readonly number[
   return `| ${[count, ...times, (median(ours) / median(theirs)).toFixed(2), ratios.join(', ')].join(' | ')} |`;
 }
 
-async function timeTotem(node: string, folder: string, databaseUrl: string, count: number): Promise<number> {
-  const program = await startTotem(node, folder, { DATABASE_URL: databaseUrl });
+async function timeTotem(folder: string, databaseUrl: string, count: number): Promise<number> {
+  const program = await startTotem(process.execPath, folder, { DATABASE_URL: databaseUrl });
   try {
     const cookie = await setUp(program);
     const { total } = await importCompanies(program, cookie, count);

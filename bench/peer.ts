@@ -56,7 +56,7 @@ export async function benchPeer(say: (line: string) => void): Promise<void> {
     const node = findNode22(kept);
     const home = installDirectus(kept, node);
     const totem = await prepareTotem(
-      { node, folder: join(folder, 'totem'), databaseUrl: await freshDatabase(server) },
+      { node: process.execPath, folder: join(folder, 'totem'), databaseUrl: await freshDatabase(server) },
       count,
     );
     const { companies } = totem;
@@ -65,11 +65,15 @@ export async function benchPeer(say: (line: string) => void): Promise<void> {
       companies,
     );
     say(
-      `${count} companies, Directus ${directusVersion}, both on Node 22, ${server.version.split(' ', 2).join(' ')}`,
+      `${count} companies, Directus ${directusVersion} on Node 22, ${server.version.split(' ', 2).join(' ')}`,
     );
     const sides = [totem.start, directus];
     if (baseline) {
-      const place = { node, folder: join(folder, 'baseline'), databaseUrl: await freshDatabase(server) };
+      const place = {
+        node: process.execPath,
+        folder: join(folder, 'baseline'),
+        databaseUrl: await freshDatabase(server),
+      };
       sides.push((await prepareTotem(place, count, resolve(baseline))).start);
     }
     say(`| ${heads.join(' | ')} |\n|${'---|'.repeat(heads.length)}`);

@@ -65,9 +65,8 @@ export async function benchRealLists(say: Say): Promise<void> {
     const hasPeer = process.env['PEER'] !== '0';
     const kept = resolve(process.env['TOTEM_BENCH_PEER'] ?? folder);
     mkdirSync(kept, { recursive: true });
-    const node = hasPeer ? findNode22(kept) : process.execPath;
     const databaseUrl = await freshDatabase(server);
-    const program = await startTotem(node, join(folder, 'data'), { DATABASE_URL: databaseUrl });
+    const program = await startTotem(process.execPath, join(folder, 'data'), { DATABASE_URL: databaseUrl });
     const lead = signedIn(program, await setUp(program));
     const ours = await importAll(say, lead, lists, databaseUrl);
     await compareTotals(say, program.url, lists);
@@ -76,6 +75,7 @@ export async function benchRealLists(say: Say): Promise<void> {
       `Identity, on ${pairs} model-labelled pairs: precision ${percent(precision)}, recall ${percent(recall)}`,
     );
     if (hasPeer) {
+      const node = findNode22(kept);
       const place = { node, home: installDirectus(kept, node), databaseUrl: await freshDatabase(server) };
       const theirs = await timeDirectus(place, lists);
       say(`Totem ${seconds(ours)}, Directus ${seconds(theirs)}: ratio ${(ours / theirs).toFixed(2)}`);

@@ -1,4 +1,4 @@
-// Turns src/ into JavaScript that Node 20 runs as it is, with the browser's files already built.
+// Turns src/ into JavaScript that Node runs as it is, with the browser's files already built.
 import { copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -33,7 +33,7 @@ export function commonOptions(root, outdir) {
     bundle: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     logLevel: 'error',
     // CommonJS dependencies call `require` for Node's own modules.
     banner: {
@@ -58,7 +58,7 @@ export async function bundle(root, outdir) {
 
   const { metafile } = await build({
     ...options,
-    entryPoints: [...entryPoints, 'bin/polyfills.mjs'],
+    entryPoints,
     splitting: true,
     // Less to parse at each start. Names stay, for stack traces.
     minifyWhitespace: true,

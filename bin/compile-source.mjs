@@ -52,7 +52,7 @@ function compile(path) {
   return transform(readFileSync(path), {
     loader: extname(path).slice(1),
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
     tsconfigRaw,
     sourcefile: pathToFileURL(path).href,
     sourcemap: true,

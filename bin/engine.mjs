@@ -12,17 +12,8 @@ setFlagsFromString('--no-wasm-code-gc');
 // With a larger budget it optimises only what stays busy.
 setFlagsFromString('--wasm-tiering-budget=200000000');
 
-// Node 20 does the same to JavaScript that runs only at a start. This is four times its budget. Later versions have no such option.
-const major = Number.parseInt(process.versions.node, 10);
-if (major === 20) setFlagsFromString('--interrupt-budget=270000');
-
-// When memory is given back, Node 24 also discards unoptimised WebAssembly code and compiles it again. Each copy would then stay.
-if (major === 24) setFlagsFromString('--no-flush-liftoff-code');
-
-// Node 24, unlike 22 and 26, takes 600 MB for some seconds to optimise PostgreSQL's largest function. That is several times
-// what verifying needs, and more than a small host has to spare.
-const lacksMemory = major > 22 && major < 26 && !process.env.DATABASE_URL && hostMemory() < 2e9;
-if (lacksMemory || process.argv.includes('verify')) {
+// Optimising PostgreSQL takes several times the memory that verifying needs.
+if (process.argv.includes('verify')) {
   setFlagsFromString('--no-wasm-dynamic-tiering');
   setFlagsFromString('--no-wasm-tier-up');
 }
@@ -32,5 +23,5 @@ if (lacksMemory || process.argv.includes('verify')) {
 const isCrowded = !process.env.DATABASE_URL && hostMemory() < 800 * 2 ** 20;
 setFlagsFromString(`--heap-growing-percent=${isCrowded ? 10 : 50}`);
 
-// Absent from Node 20. A folder that cannot be written only makes starts slower.
-module.enableCompileCache?.(fileURLToPath(new URL('../node_modules/.cache/totem/compile/', import.meta.url)));
+// A folder that cannot be written only makes starts slower.
+module.enableCompileCache(fileURLToPath(new URL('../node_modules/.cache/totem/compile/', import.meta.url)));

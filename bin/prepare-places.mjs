@@ -51,7 +51,7 @@ async function writePlaces() {
       bundle: true,
       format: 'esm',
       platform: 'node',
-      target: 'node20',
+      target: 'node26',
       logLevel: 'error',
       metafile: true,
     });

@@ -15,7 +15,7 @@ export function hostMemory() {
 /**
  * Starts this program again in the same process, with those thresholds, before it serves or imports, on the embedded database
  * or in a small container.
- * Does nothing before Node 22.15, or where a process manager's channel would be lost.
+ * Does nothing where a process manager's channel would be lost.
  * @returns {void}
  */
 export function releaseFreedMemory() {
@@ -26,7 +26,7 @@ export function releaseFreedMemory() {
   if (hasRoom || env.MALLOC_TRIM_THRESHOLD_) return;
   // V8 compiles in blocks of 32 kB. From the common pool, the 50 MB of a start without a compile cache would not be given back.
   const isCrowded = !env.DATABASE_URL && hostMemory() < smallMemoryBytes;
-  process.execve?.(process.execPath, [process.execPath, ...process.execArgv, ...argv.slice(1)], {
+  process.execve(process.execPath, [process.execPath, ...process.execArgv, ...argv.slice(1)], {
     MALLOC_MMAP_THRESHOLD_: String(isCrowded ? 2 ** 15 : 2 ** 20),
     ...env,
     MALLOC_TRIM_THRESHOLD_: String(2 ** 21),

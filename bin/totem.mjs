@@ -6,10 +6,10 @@ const [major] = process.versions.node.split('.').map(Number);
 
 if (process.argv.slice(2).includes('--version')) {
   process.stdout.write(`${JSON.parse(readFileSync(new URL('package.json', root), 'utf8')).version}\n`);
-} else if (major < 20) {
+} else if (major < 26) {
   process.stderr.write(
-    `Totem : Node ${process.versions.node} est trop ancien, il faut 20 ou plus récent.\n` +
-      `Totem: Node ${process.versions.node} is too old, 20 or newer is needed.\n`,
+    `Totem : Node ${process.versions.node} est trop ancien, il faut 26 ou plus récent.\n` +
+      `Totem: Node ${process.versions.node} is too old, 26 or newer is needed.\n`,
   );
   process.exitCode = 1;
 } else {
@@ -21,6 +21,5 @@ if (process.argv.slice(2).includes('--version')) {
   const build = isCheckout
     ? await (await import('./current-build.mjs')).currentBuild()
     : new URL('dist/', root);
-  if (major < 22) await import(new URL('polyfills.js', build).href);
   await import(new URL('start.js', build).href);
 }

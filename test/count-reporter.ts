@@ -1,5 +1,5 @@
 // A reporter of node's test runner that writes one JSON line of real counts and failures: leaves only, suites not counted.
-import { loadingMark, otherName } from './current-test.ts';
+import { loadingMark } from './current-test.ts';
 
 interface TestEvent {
   readonly type: string;
@@ -22,7 +22,6 @@ export default async function* countReporter(source: AsyncIterable<TestEvent>): 
   let file = '';
   for await (const { type, data } of source) {
     if (data?.details?.type === 'suite' || !['test:fail', 'test:pass'].includes(type)) continue;
-    if (data.skip === otherName) continue;
     const { name = '' } = data;
     if (name.startsWith(loadingMark)) file = name.slice(loadingMark.length);
     if (type === 'test:fail')

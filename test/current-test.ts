@@ -6,9 +6,6 @@ export const loadingMark = 'load file ';
 /** The name of the test that ends a run of `--watch`. */
 export const endMark = `${loadingMark}(none left)`;
 
-/** Why Node 20 skips the tests that `--name` leaves out. Later versions do not report them. */
-export const otherName = 'test name does not match pattern';
-
 /** `file` is the test file whose tests are being declared, from the root. */
 export const loading = { file: '' };
 

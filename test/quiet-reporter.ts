@@ -1,5 +1,5 @@
 // Prints one line per file's worth of success (a dot each) and every failure whole.
-import { endMark, loadingMark, otherName } from './current-test.ts';
+import { endMark, loadingMark } from './current-test.ts';
 import { withSourceLines } from './source-lines.ts';
 
 interface TestEvent {
@@ -19,7 +19,7 @@ export default async function* quietReporter(source: AsyncIterable<TestEvent>): 
   let file = '';
   let counts = { passed: 0, failed: 0 };
   for await (const { type, data } of source) {
-    if (data?.details?.type === 'suite' || data?.skip === otherName) continue;
+    if (data?.details?.type === 'suite') continue;
     if (type === 'test:pass' && data.name === endMark) {
       yield `\n${counts.passed} passed, ${counts.failed} failed\n`;
       counts = { passed: 0, failed: 0 };

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds the Dockerfile as it is, then starts the image and runs its health check. It needs no container engine and no image registry:
-# the base is a new Debian 12 with the Node 24 of NODE_PREFIX. Run it as root, with buildah and debootstrap installed. CI does not run it.
+# the base is a new Debian 12 with the Node 26 of NODE_PREFIX. Run it as root, with buildah and debootstrap installed. CI does not run it.
 #
 #   NODE_PREFIX   the folder that holds bin/node and bin/npm (default: that of the node on the PATH)
 #   MIRROR        a Debian mirror (default: debootstrap's)
@@ -10,8 +10,8 @@ cd "$(dirname "$0")/.."
 
 node_prefix=${NODE_PREFIX:-$(dirname "$(dirname "$(readlink -f "$(command -v node)")")")}
 port=${PORT:-3900}
-if [[ $("$node_prefix/bin/node" --version) != v24.* || $node_prefix == /usr ]]; then
-  echo "Set NODE_PREFIX to a folder that holds Node 24 alone." >&2
+if [[ $("$node_prefix/bin/node" --version) != v26.* || $node_prefix == /usr ]]; then
+  echo "Set NODE_PREFIX to a folder that holds Node 26 alone." >&2
   exit 2
 fi
 

@@ -20,7 +20,7 @@ jobs:
     timeout-minutes: 150
     # Debian, because Ubuntu's Chromium is a snap. The tests start and kill their own PostgreSQL servers.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --shm-size=2g
     strategy:
       fail-fast: false

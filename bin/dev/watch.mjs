@@ -1,5 +1,5 @@
 // Tells which files changed. System events only trigger a comparison of the folders: editors save in many ways, and
-// Node 20's recursive watch on Linux loses a file that was replaced by a rename.
+// Node's recursive watch on Linux can lose a file that was replaced by a rename.
 import { readdirSync, watch } from 'node:fs';
 import { join } from 'node:path';
 import { versionOf } from '../compile-source.mjs';

@@ -1,7 +1,7 @@
 // Keeps the process within a small host's memory: caches give way as the heap fills.
 
 import { totalmem } from 'node:os';
-import { constants, type NodeGCPerformanceDetail, PerformanceObserver } from 'node:perf_hooks';
+import { constants, PerformanceObserver } from 'node:perf_hooks';
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { collectGarbage } from '#kit/base/idle-collection.ts';
@@ -119,9 +119,7 @@ export function watchMemory(heap: number, hasEmbedded: boolean): void {
   const spare = hasEmbedded ? embeddedSpareMegabytes : 0;
   beforeEachProcess((megabytes) => shrinkTo(memory - (megabytes + spare) * mebibyte));
   new PerformanceObserver((list) => {
-    const kinds = list
-      .getEntries()
-      .map((entry) => (entry as { detail?: NodeGCPerformanceDetail }).detail?.kind);
+    const kinds = list.getEntries().map((entry) => (entry as { detail?: { kind: number } }).detail?.kind);
     if (!kinds.includes(constants.NODE_PERFORMANCE_GC_MAJOR)) return;
     const { used_heap_size, external_memory } = getHeapStatistics();
     const ms = idleLimit(used_heap_size, external_memory, limit);

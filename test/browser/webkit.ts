@@ -1,4 +1,4 @@
-// Debian's WebKitGTK, through WebDriver. The maintained clients of that protocol require Node 22.
+// Debian's WebKitGTK, through WebDriver.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';

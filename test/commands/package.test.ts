@@ -44,7 +44,7 @@ test('the archive holds built code, assets, migrations and service files, and no
 });
 
 test('the installation has no build tool or bundled library, and weighs under 200 MB', async () => {
-  for (const name of ['esbuild', 'core-js', 'maplibre-gl', 'hono'])
+  for (const name of ['esbuild', 'maplibre-gl', 'hono'])
     assert.equal(existsSync(at(`node_modules/${name}`)), false, name);
   const kibibytes = Number.parseInt(await asUser(installed.folder, 'du', ['-sk', 'node_modules']), 10);
   assert.ok(kibibytes * 1024 < 200e6, `${kibibytes} KiB`);
@@ -88,7 +88,7 @@ test('the installed package serves the example with its assets, map and PDFs, an
   assert.match(await totem('funding export --format fec'), /JournalCode/);
 });
 
-test('the installed package imports Parquet compressed with Zstandard, which Node 20 cannot read by itself', async () => {
+test('the installed package imports Parquet compressed with Zstandard', async () => {
   // The first 37 fictitious units of `manyUnits`.
   copyFileSync(new URL('../fixtures/units-zstd.parquet', import.meta.url), at('units.parquet'));
   assert.match(await totem('register import --legal-units units.parquet --published 2026-01-01'), /\b37\b/);

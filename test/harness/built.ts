@@ -2,7 +2,7 @@
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { buildScript } from '../../bin/build-scripts.mjs';
 
-/** Node options for a script that needs what the tests have: Totem's V8 settings and the polyfills. */
+/** Node options for a script that needs what the tests have: Totem's V8 settings and its places. */
 export const beforeScript: readonly string[] = [
   '--import',
   new URL('../../bin/script-start.mjs', import.meta.url).href,

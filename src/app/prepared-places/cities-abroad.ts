@@ -7,7 +7,7 @@ import type { City } from '#register/places/gazetteer.rules.ts';
 import { rounded } from '#register/places/geometry.rules.ts';
 import { placeKey } from '#register/places/place-key.rules.ts';
 import { cityKey, prefixLength } from '#register/places/world-cities.rules.ts';
-import { append, grouped } from './grouped.ts';
+import { append } from './grouped.ts';
 
 interface AbroadTables {
   readonly citiesAbroad: Map<string, string>;
@@ -22,7 +22,7 @@ export function abroadTables(): AbroadTables {
     const key = cityKey(name);
     append(lines, key.slice(0, prefixLength), [`\n${key}`, name, country, admin1, lng, lat].join('\t'));
   }
-  const byCountry = [...grouped(cities, (one) => one.country)];
+  const byCountry = [...Map.groupBy(cities, (one) => one.country)];
   return {
     citiesAbroad: new Map([...lines].map(([prefix, some]) => [prefix, some.join('')])),
     countryCentres: new Map(byCountry.map(([country, inside]) => [country, centreOf(inside)])),

@@ -9,7 +9,6 @@ import { outlinesOf, worldOutline } from '#register/places/outlines.rules.ts';
 import { findTerritory, placeOf } from '#register/places/territory-codes.rules.ts';
 import { communeKey, frenchTerritories } from '#sirene/public.ts';
 import { type CommuneRow, isCurrent, type OfficialEpci } from './communes.ts';
-import { grouped } from './grouped.ts';
 import { outlineTables } from './outlines.ts';
 import { townTables } from './towns.ts';
 
@@ -34,7 +33,7 @@ test('every commune of the source is found by its code, its postcodes and its na
     for (const postcode of codesPostaux)
       assert.ok(byPostcode.get(postcode)?.some((one) => one.code === code));
   }
-  for (const [key, named] of grouped(rows, (row) => communeKey(row.nom))) {
+  for (const [key, named] of Map.groupBy(rows, (row) => communeKey(row.nom))) {
     assert.equal(codes(byKey.get(key)), codes(named.filter(isCurrent)));
     assert.equal(codes(byFormerKey.get(key)), distinct(named.map((row) => row.chefLieu)));
     const departments = distinct(named.map((row) => row.departement));
@@ -46,7 +45,7 @@ test('every commune of the source is found by its code, its postcodes and its na
 });
 
 test('departments and EPCIs have the communes and regions of the source', () => {
-  for (const [department, inside] of grouped(current, (row) => row.departement ?? '')) {
+  for (const [department, inside] of Map.groupBy(current, (row) => row.departement ?? '')) {
     assert.equal(findTerritory(department)?.communes.join(), codes(inside));
     assert.deepEqual(placeOf(department)?.regions, new Set(inside.map((row) => row.region)));
   }

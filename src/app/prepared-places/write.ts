@@ -8,7 +8,6 @@ import {
 } from '#kit/base/prepared-places.ts';
 import { abroadTables } from './cities-abroad.ts';
 import { communeTables } from './communes.ts';
-import { grouped } from './grouped.ts';
 import { outlineTables } from './outlines.ts';
 import { townTables } from './towns.ts';
 
@@ -24,7 +23,7 @@ const lines: Buffer[] = [];
 let offset = 0;
 for (const table of Object.keys(tables) as PlaceTable[]) {
   contents[table] = [];
-  for (const [part, entries] of grouped(tables[table], (entry) => partOfKey[table](entry[0]))) {
+  for (const [part, entries] of Map.groupBy(tables[table], (entry) => partOfKey[table](entry[0]))) {
     const line = Buffer.from(`${JSON.stringify(entries)}\n`);
     contents[table].push([part, offset, line.length]);
     lines.push(line);

@@ -151,12 +151,6 @@ export const importWords = {
     fr: (heading: string) => `la colonne ${heading} y figure deux fois`,
     en: (heading: string) => `it has the column ${heading} twice`,
   },
-  BROTLI_UNSAFE: {
-    fr: (node: string) =>
-      `il est compressé avec Brotli, que Node ${node} ne décode pas sans risque (CVE-2026-111497) ; mettez Node à jour, ou prenez le fichier CSV`,
-    en: (node: string) =>
-      `it is compressed with Brotli, which Node ${node} cannot decode safely (CVE-2026-111497); update Node, or take the CSV file`,
-  },
   PARQUET_UNREADABLE: {
     fr: (why: string) => `ce parquet n’est pas lisible (${why})`,
     en: (why: string) => `this parquet cannot be read (${why})`,

@@ -1,5 +1,5 @@
-// Node's `fetch` decodes a Brotli answer even if it did not ask for one, and that decoder lets the sender run code on an unpatched
-// Node (CVE-2026-111497). Outside services are therefore called through `node:http`, which decodes nothing by itself.
+// Node's `fetch` cannot be given the resolver that guards against private addresses, and decodes compressions that it did not
+// ask for. Outside services are therefore called through `node:http`.
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import type { LookupFunction } from 'node:net';
@@ -79,18 +79,6 @@ function responseOf(answer: IncomingMessage, { redirect }: OutsideRequest): Resp
     throw new Error(`the answer is compressed with ${encoding}, which was not asked for`);
   // The reader of the body gets the error.
   const body = /gzip/i.test(encoding) ? pipeline(answer, createGunzip(), () => {}) : answer;
-  return new Response(webStream(body), { status, headers });
-}
-
-/** `Readable.toWeb` of Node 20 reads thousands of chunks ahead. */
-function webStream(body: Readable): ReadableStream<Uint8Array> {
-  const chunks = body[Symbol.asyncIterator]();
-  return new ReadableStream({
-    pull: async (controller) => {
-      const { done, value } = await chunks.next();
-      if (done) controller.close();
-      else controller.enqueue(value);
-    },
-    cancel: () => void body.destroy(),
-  });
+  const stream = Readable.toWeb(body, { strategy: { highWaterMark: 2 } }) as ReadableStream<Uint8Array>;
+  return new Response(stream, { status, headers });
 }

@@ -1,5 +1,3 @@
-import * as Day from 'temporal-polyfill/fns/PlainDate';
-import * as Zoned from 'temporal-polyfill/fns/ZonedDateTime';
 import { timeZone } from './instant.ts';
 import { earliestDay, type PartialDate } from './partial-date.ts';
 
@@ -7,9 +5,9 @@ import { earliestDay, type PartialDate } from './partial-date.ts';
 export type PlainDate = string;
 
 /** A day that its month lacks becomes the month's last. */
-function parse(date: PartialDate): ReturnType<typeof Day.create> {
+function parse(date: PartialDate): Temporal.PlainDate {
   const [year = 0, month = 1, day = 1] = earliestDay(date).split('-').map(Number);
-  return day <= 28 ? Day.create(year, month, day) : Day.fromFields({ year, month, day });
+  return Temporal.PlainDate.from({ year, month, day });
 }
 
 /** True for a day that exists in the Gregorian calendar: 2022-02-29 and the year 0000 do not. */
@@ -22,22 +20,22 @@ export function isPlainDate(text: string): boolean {
 /** The last day that a date can mean: « 2014 » → 2014-12-31, « 2015-02 » → 2015-02-28. */
 export function lastDay(date: PartialDate): PlainDate {
   if (date.length === 10) return date;
-  return date.length === 4 ? `${date}-12-31` : Day.toBasicString(Day.endOfMonth(parse(date)));
+  return date.length === 4 ? `${date}-12-31` : parse(date).with({ day: 31 }).toString();
 }
 
 /** The day so many days later, or earlier when negative. */
 export function addDays(day: PartialDate, days: number): PlainDate {
-  return Day.toBasicString(Day.addDays(parse(day), days));
+  return parse(day).add({ days }).toString();
 }
 
 /** The same day so many months later, or the last day of that month. */
 export function addMonths(day: PartialDate, months: number): PlainDate {
-  return Day.toBasicString(Day.addMonths(parse(day), months));
+  return parse(day).add({ months }).toString();
 }
 
 /** Whole days from one day to another; negative when the second comes first. */
 export function daysBetween(from: PlainDate, to: PlainDate): number {
-  return Day.diffDays(parse(from), parse(to));
+  return parse(from).until(parse(to)).days;
 }
 
 /**
@@ -48,6 +46,6 @@ export function momentOf(date: string, time: string, ownZone?: string | null): D
   if (!isPlainDate(date) || date < '1000' || !/^([01]\d|2[0-3]):[0-5]\d$/.test(time)) return null;
   const { year, month, day } = parse(date);
   const [hour, minute] = time.split(':').map(Number);
-  const at = Zoned.fromFields({ year, month, day, hour, minute, timeZone: ownZone ?? timeZone() });
+  const at = Temporal.ZonedDateTime.from({ year, month, day, hour, minute, timeZone: ownZone ?? timeZone() });
   return at.day === day && at.hour === hour && at.minute === minute ? new Date(at.epochMilliseconds) : null;
 }

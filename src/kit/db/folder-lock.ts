@@ -38,7 +38,7 @@ export async function lockFolder(
   return () => close(server);
 }
 
-/** The size of a socket's address. Node 20 pads a shorter abstract name with zeros and later versions do not, which makes two names. */
+/** The size of a socket's address. The name fills it, as that of an earlier release does, so that each sees the other's lock. */
 const addressBytes = 108;
 
 /** The abstract socket also works on a file system that takes neither a lock nor a socket. */

@@ -55,7 +55,7 @@ async function flushAbove(root: string, path: string): Promise<void> {
 
 async function get(path: string): Promise<ReadableStream<Uint8Array> | null> {
   if (!(await exists(path))) return null;
-  // By default Node 20 reads thousands of chunks ahead, which for a slow reader is the whole file.
+  // Few chunks are read ahead, so that a slow reader does not hold the whole file in memory.
   return Readable.toWeb(createReadStream(path), {
     strategy: { highWaterMark: 2 },
   }) as ReadableStream<Uint8Array>;

@@ -1,4 +1,4 @@
-import { gzipSync } from 'node:zlib';
+import { crc32 } from 'node:zlib';
 
 // Only the container is rewritten: the compressed picture is copied, so nothing is decoded and no quality is lost.
 
@@ -78,7 +78,7 @@ const metadataKeyword = /^(xml:|xmp|exif|iptc|raw profile)|gps|location|latitude
 
 /** PNG, third edition, §5. `caBX` holds content credentials, which repeat the EXIF. */
 function cleanPng(bytes: Buffer, kept: KeptBytes): void {
-  for (let at = 8; at + 8 <= bytes.length; ) {
+  for (let at = 8; at + 8 <= bytes.length;) {
     const type = bytes.toString('latin1', at + 4, at + 8);
     const contentEnd = at + 8 + bytes.readUInt32BE(at);
     const content = bytes.subarray(at + 8, contentEnd);
@@ -99,8 +99,8 @@ function orientationChunk(content: Buffer): Buffer | null {
   const tiff = orientationOnly(content);
   if (tiff === null) return null;
   const typed = Buffer.concat([Buffer.from('eXIf'), tiff]);
-  // `zlib.crc32` needs Node 20.15. A gzip stream ends with the same checksum, least significant byte first.
-  const checksum = gzipSync(typed).subarray(-8, -4).reverse();
+  const checksum = Buffer.alloc(4);
+  checksum.writeUInt32BE(crc32(typed));
   return Buffer.concat([Buffer.from([0, 0, 0, tiff.length]), typed, checksum]);
 }
 

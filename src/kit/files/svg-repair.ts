@@ -13,7 +13,6 @@ export function repairSvg(bytes: Buffer): Buffer | null {
     return `<svg${missing.map(([name, uri]) => ` ${name}="${uri}"`).join('')}${tag.slice(4)}`;
   });
   for (let depth = 0; depth < 4; depth++) {
-    // No Map.groupBy: Node 20 lacks it, and the image process loads no polyfill.
     const defined = new Map<string, Set<string>>();
     for (const [, name = '', value = ''] of text.matchAll(/(--[\w-]{1,80})\s*:([^;}"'<]{1,100})/g))
       defined.set(name, (defined.get(name) ?? new Set<string>()).add(value.trim()));

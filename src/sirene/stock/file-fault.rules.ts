@@ -7,7 +7,6 @@ export class StockFileFault extends Error {
     | 'ARCHIVE_CONTENT'
     | 'ARCHIVE_TOO_LARGE'
     | 'PARQUET_UNREADABLE'
-    | 'BROTLI_UNSAFE'
     | 'HISTORY'
     | 'HEADING_REPEATED'
     | 'EMPTY';

@@ -90,7 +90,7 @@ export async function zipBytes(path: string, kind: StockKind): Promise<ByteSourc
       for await (const bytes of (await zip.openReadStreamPromise(entry)) as AsyncIterable<Buffer>) {
         read += bytes.length;
         // The library checks the size only. Node has this function since 20.15.
-        checksum = zlib.crc32?.(bytes, checksum) ?? entry.crc32;
+        checksum = zlib.crc32(bytes, checksum);
         yield { bytes, share: read / entry.uncompressedSize };
       }
       if (entry.crc32 !== 0 && checksum !== entry.crc32) throw new Error('CRC-32');

@@ -12,7 +12,6 @@ import { parquetOf } from '../../../test/harness/parquet-writer.ts';
 import { manyUnits, stockCsv, unitColumns } from '../../../test/harness/stock-files.ts';
 import { odsOf, odsTable } from '../../../test/harness/table-forms.ts';
 import { packedZip, workbookOf } from '../../../test/harness/workbook.ts';
-import { decodesBrotliSafely } from './brotli.rules.ts';
 import { readHeader } from './columns.rules.ts';
 import { StockFileFault } from './file-fault.rules.ts';
 import { readerOf } from './rows.rules.ts';
@@ -148,27 +147,11 @@ for (const [code, content] of Object.entries(faults)) {
   });
 }
 
-test('a parquet compressed with Brotli is read only on a Node that is patched', async () => {
-  const versions = [
-    '20.20.2',
-    '22.9.0',
-    '22.23.3',
-    '22.23.4',
-    '23.11.0',
-    '24.22.0',
-    '24.22.1',
-    '25.9.0',
-    '26.13.1',
-  ];
-  assert.deepEqual(versions.filter(decodesBrotliSafely), ['22.23.4', '24.22.1', '26.13.1']);
-  const read = async (): Promise<number> => {
-    const file = await opened(parquetOf(unitColumns, [...manyUnits(10)], 10, 'brotli'));
-    let rows = 0;
-    for await (const { records } of file.batches()) rows += records.length;
-    return rows;
-  };
-  if (decodesBrotliSafely(process.versions.node)) assert.equal(await read(), 10);
-  else await assert.rejects(read(), { code: 'BROTLI_UNSAFE' });
+test('a parquet compressed with Brotli is read', async () => {
+  const file = await opened(parquetOf(unitColumns, [...manyUnits(10)], 10, 'brotli'));
+  let rows = 0;
+  for await (const { records } of file.batches()) rows += records.length;
+  assert.equal(rows, 10);
 });
 
 test('a parquet cut short is said, not read half', async () => {

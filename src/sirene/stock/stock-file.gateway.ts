@@ -1,16 +1,14 @@
 import { isAscii } from 'node:buffer';
 import { open, readFile, stat } from 'node:fs/promises';
-import { brotliDecompressSync, gunzipSync } from 'node:zlib';
+import { brotliDecompressSync, gunzipSync, zstdDecompressSync } from 'node:zlib';
 import { type Compressors, parquetMetadataAsync, parquetScan, parquetSchema } from 'hyparquet';
 import { type DateOrder, dateOrderOf, dependsOnOrder } from '#kit/dates/parse-date.ts';
 import { CsvQuoteOpen, type CsvRecord, CsvRecords } from '#kit/formats/csv-records.ts';
-import { zstdDecompress } from '#kit/formats/zstd.ts';
 import { type Decoder, decoderFor, detectEncoding, utf16Of } from '#kit/tables/encoding.ts';
 import { headRows } from '#kit/tables/read-sheets.ts';
 import { openTable } from '#kit/tables/read-table.ts';
 import { detectSeparator } from '#kit/tables/separator.ts';
 import { SheetFault, type SheetRow, sheetLimits } from '#kit/tables/sheet.ts';
-import { decodesBrotliSafely } from './brotli.rules.ts';
 import {
   dateColumns,
   readHeader,
@@ -215,12 +213,8 @@ async function strictDecoder(sample: Buffer): Promise<Decoder> {
 // Snappy is the reader’s own; the others come with Node.
 const compressors: Compressors = {
   GZIP: (input) => gunzipSync(input),
-  BROTLI: (input) => {
-    const { node } = process.versions;
-    if (!decodesBrotliSafely(node)) throw new StockFileFault('BROTLI_UNSAFE', node);
-    return brotliDecompressSync(input);
-  },
-  ZSTD: (input) => zstdDecompress(input),
+  BROTLI: (input) => brotliDecompressSync(input),
+  ZSTD: (input) => zstdDecompressSync(input),
 };
 
 /**
@@ -282,7 +276,7 @@ async function bufferOf(path: string) {
       try {
         if (start < 0 || end > size) throw new Error('the file ends before its own table of contents says');
         const bytes = new Uint8Array(end - start);
-        for (let read = 0; read < bytes.length; ) {
+        for (let read = 0; read < bytes.length;) {
           const { bytesRead } = await file.read(bytes, read, bytes.length - read, start + read);
           if (bytesRead === 0) throw new Error('the file ends before its own table of contents says');
           read += bytesRead;

@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises';
+import type { Repeated } from '#journal/action.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { present, type Result } from '#kit/base/result.ts';
@@ -34,7 +35,7 @@ interface SiteExample {
 /** Loads `example/site.json` through the actions that the forms use. Answers how many things were added. */
 export async function loadSiteExample(
   ctx: Ctx,
-  keepFindings: (ctx: Ctx, keys: readonly string[]) => Promise<Result<null, string>>,
+  keepFindings: (ctx: Ctx, keys: readonly string[]) => Promise<Result<null, Repeated>>,
 ): Promise<number> {
   const db = ctx.db.withTables<SiteTables>();
   // The identity is saved last, so a load that was interrupted resumes.

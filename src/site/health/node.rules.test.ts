@@ -4,13 +4,8 @@ import { isNodeListOld, nodeAdvisoriesUpTo, nodeFault } from './node.rules.ts';
 
 test('an ended or unpatched Node is told from a supported one', () => {
   for (const [version, day, kind, wanted] of [
-    ['20.20.2', '2026-12-01', 'nodeEnded', '22.23.5'],
-    ['22.9.0', '2026-12-01', 'nodeUnpatched', '22.23.5'],
-    ['22.23.4', '2026-12-01', 'nodeUnpatched', '22.23.5'],
-    ['22.23.10', '2027-04-30'],
-    ['22.23.10', '2027-05-01', 'nodeEnded', '24.22.3'],
-    ['23.11.0', '2026-12-01', 'nodeEnded', '24.22.3'],
-    ['24.22.3', '2026-12-01'],
+    ['26.9.0', '2026-12-01', 'nodeUnpatched', '26.13.1'],
+    ['26.13.10', '2029-04-30'],
     ['26.13.1', '2030-01-01', 'nodeEnded', '27'],
     ['28.0.0', '2030-01-01'],
   ] as const)

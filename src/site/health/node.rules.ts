@@ -3,11 +3,7 @@
 /** The day of the last advisory that `lines` takes into account. */
 export const nodeAdvisoriesUpTo = '2026-11-11';
 
-const lines = [
-  { major: 22, patched: '22.23.5', endsOn: '2027-04-30' },
-  { major: 24, patched: '24.22.3', endsOn: '2028-04-30' },
-  { major: 26, patched: '26.13.1', endsOn: '2029-04-30' },
-] as const;
+const lines = [{ major: 26, patched: '26.13.1', endsOn: '2029-04-30' }] as const;
 
 export interface NodeFault {
   readonly kind: 'nodeEnded' | 'nodeUnpatched';
