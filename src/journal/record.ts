@@ -19,9 +19,7 @@ export interface JournalEvent {
 
 type Work<T, R> = (tx: Tx) => Promise<Result<T, R>>;
 export type Events<T> =
-  | JournalEvent
-  | readonly JournalEvent[]
-  | ((value: T) => JournalEvent | readonly JournalEvent[]);
+  JournalEvent | readonly JournalEvent[] | ((value: T) => JournalEvent | readonly JournalEvent[]);
 
 /**
  * The door to a writing transaction (with `record-together.ts`, for acts that come by the hundred): runs `work`, and when it does not refuse, writes the journal rows in the same

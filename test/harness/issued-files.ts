@@ -19,7 +19,7 @@ export async function storeIssuedDocuments(world: World): Promise<void> {
       count += (await missingFiles(world.ctx, kind, 10_000)).length;
     return count;
   };
-  for (let missing = await countMissing(); missing > 0; ) {
+  for (let missing = await countMissing(); missing > 0;) {
     await runTask(world, 'documents');
     const left = await countMissing();
     assert.ok(left < missing, `${left} files cannot be stored`);

@@ -4,15 +4,7 @@ import assert from 'node:assert/strict';
 // what our compiler writes. It throws on anything else, so that a check never passes over what it did not read.
 
 export type PdfValue =
-  | null
-  | boolean
-  | number
-  | PdfName
-  | PdfText
-  | PdfRef
-  | PdfDict
-  | PdfStream
-  | PdfValue[];
+  null | boolean | number | PdfName | PdfText | PdfRef | PdfDict | PdfStream | PdfValue[];
 export class PdfName {
   readonly name: string;
   constructor(name: string) {

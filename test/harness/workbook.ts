@@ -2,11 +2,7 @@ import { deflateRawSync } from 'node:zlib';
 import { columnLetters } from '#kit/tables/sheet.ts';
 
 type Cell =
-  | string
-  | number
-  | { readonly day: number }
-  | { readonly formula: string; readonly gave: string }
-  | null;
+  string | number | { readonly day: number } | { readonly formula: string; readonly gave: string } | null;
 
 /** A workbook as spreadsheet programs write them, small: text in place, numbers, days (style 1), formulas with what they gave. */
 export function workbookOf(

@@ -16,9 +16,7 @@ export type Comparison = { readonly fact: string; readonly op: Operator } & (
 );
 
 export type Condition =
-  | Comparison
-  | { readonly all: readonly Condition[] }
-  | { readonly any: readonly Condition[] };
+  Comparison | { readonly all: readonly Condition[] } | { readonly any: readonly Condition[] };
 
 /** Both ends are included. `high` is null for « 250 or more ». */
 export interface Range {

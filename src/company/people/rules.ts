@@ -83,11 +83,7 @@ export function hasOtherManager(people: readonly CompanyPerson[], person: Compan
 }
 
 export type PersonFault =
-  | 'ADDRESS_TAKEN'
-  | 'ADDRESS_NEEDED'
-  | 'LAST_MANAGER'
-  | 'ACCESS_NEEDED'
-  | 'TOO_MANY_PEOPLE';
+  'ADDRESS_TAKEN' | 'ADDRESS_NEEDED' | 'LAST_MANAGER' | 'ACCESS_NEEDED' | 'TOO_MANY_PEOPLE';
 
 export function personFaults(
   editor: Editor,

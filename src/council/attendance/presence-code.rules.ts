@@ -14,11 +14,7 @@ export function presenceCode(hex: string): string {
 }
 
 export type PresenceCodeAnswer =
-  | 'right'
-  | 'PRESENCE_CODE_MISSING'
-  | 'PRESENCE_CODE_NOT_DRAWN'
-  | 'PRESENCE_CODE_OLD'
-  | 'PRESENCE_CODE_WRONG';
+  'right' | 'PRESENCE_CODE_MISSING' | 'PRESENCE_CODE_NOT_DRAWN' | 'PRESENCE_CODE_OLD' | 'PRESENCE_CODE_WRONG';
 
 /**
  * Judges what was typed against the codes drawn, oldest first: only the last one holds, and one that was on the screen

@@ -21,8 +21,7 @@ export interface VideoQuestion {
 export type VideoFault = 'item_excluded' | 'postponed_secret' | 'public_ballot_only';
 
 export type VideoAnswer =
-  | { readonly allowed: true }
-  | { readonly allowed: false; readonly reason: VideoFault };
+  { readonly allowed: true } | { readonly allowed: false; readonly reason: VideoFault };
 
 /**
  * Decides whether an item may be voted in a video sitting (L5211-11-1 CGCT): elections, the initial budget and the

@@ -15,14 +15,7 @@ export type NominationGuard =
   | 'VIDEO_ITEM_EXCLUDED';
 
 export type ItemState =
-  | 'scheduled'
-  | 'under_discussion'
-  | 'voting'
-  | 'voted'
-  | 'noted'
-  | 'appointed'
-  | 'withdrawn'
-  | 'postponed';
+  'scheduled' | 'under_discussion' | 'voting' | 'voted' | 'noted' | 'appointed' | 'withdrawn' | 'postponed';
 
 export type ItemEvent =
   | 'open'

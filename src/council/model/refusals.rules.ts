@@ -91,10 +91,7 @@ export interface Article extends Said {
 }
 
 export type CouncilRefusal =
-  | BallotRefusal
-  | ItemGuard
-  | Exclude<ModeRefusal, 'PERSONAL_VOTES_ONLY'>
-  | SittingGuard;
+  BallotRefusal | ItemGuard | Exclude<ModeRefusal, 'PERSONAL_VOTES_ONLY'> | SittingGuard;
 
 const police: Article = {
   article: 'L2121-16 CGCT',
@@ -296,10 +293,7 @@ export const debateConstraints: Readonly<Record<string, { readonly code: Refused
   closed_session_end_once: { code: 'CLOSED_SESSION_NONE' },
 };
 type RefusedByConstraint =
-  | DebateRefusal
-  | 'EVENT_NOT_ALLOWED'
-  | 'AMENDMENT_VOTING'
-  | 'PARENT_NOT_UNDER_DISCUSSION';
+  DebateRefusal | 'EVENT_NOT_ALLOWED' | 'AMENDMENT_VOTING' | 'PARENT_NOT_UNDER_DISCUSSION';
 
 const floor: Article = {
   article: 'L2121-16 CGCT',

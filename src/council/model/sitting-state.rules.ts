@@ -2,13 +2,7 @@ import { type Checks, type StateTable, take } from '../core/state-table.rules.ts
 
 export type SittingState = 'drafted' | 'convened' | 'opened' | 'suspended' | 'closed' | 'cancelled';
 export type SittingEvent =
-  | 'convene'
-  | 'open'
-  | 'suspend'
-  | 'resume'
-  | 'close'
-  | 'record_lack_of_quorum'
-  | 'cancel';
+  'convene' | 'open' | 'suspend' | 'resume' | 'close' | 'record_lack_of_quorum' | 'cancel';
 export type SittingGuard =
   | 'NOTICE_TOO_SHORT'
   | 'QUORUM_NOT_REACHED'

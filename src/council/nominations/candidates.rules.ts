@@ -42,8 +42,7 @@ export function tieOf(
 
 /** A date of birth as it was typed: left blank, no date at all, or a day. */
 export type BirthTyped =
-  | { readonly kind: 'unknown' | 'invalid' }
-  | { readonly kind: 'known'; readonly day: PlainDate };
+  { readonly kind: 'unknown' | 'invalid' } | { readonly kind: 'known'; readonly day: PlainDate };
 
 export function birthTyped(text: string): BirthTyped {
   if (text === '') return { kind: 'unknown' };

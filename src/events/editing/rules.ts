@@ -19,8 +19,7 @@ export function mayTake(step: Step, { state, registered, waiting }: TerritoryEve
 }
 
 export type EventRefusal =
-  | FaultAt
-  | Objection<'END_BEFORE_START' | 'REQUIRED' | 'LINK_INVALID' | 'REGISTERS_ELSEWHERE'>;
+  FaultAt | Objection<'END_BEFORE_START' | 'REQUIRED' | 'LINK_INVALID' | 'REGISTERS_ELSEWHERE'>;
 
 /** An all-day event whose zone changes keeps its days. */
 function withDaysKept(

@@ -48,11 +48,7 @@ import {
 import { addLinks, fillSeats, type Locked, type Sender, store, tell } from './seats.actions.ts';
 
 type Refusal =
-  | 'ALREADY_REGISTERED'
-  | 'REGISTRATION_CLOSED'
-  | 'LIST_FULL'
-  | 'MEMBERS_ONLY'
-  | 'MEMBERSHIP_ENDED';
+  'ALREADY_REGISTERED' | 'REGISTRATION_CLOSED' | 'LIST_FULL' | 'MEMBERS_ONLY' | 'MEMBERSHIP_ENDED';
 type Done<Value, Other = never> = Promise<Result<Value, Refusal | Other | Repeated>>;
 
 interface MailboxBusy {

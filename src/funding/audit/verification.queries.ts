@@ -138,8 +138,7 @@ export const rowsChecks = [
 ];
 
 export type BooksVerdict =
-  | { readonly intact: true; readonly entries: number }
-  | ({ readonly intact: false } & BooksFault);
+  { readonly intact: true; readonly entries: number } | ({ readonly intact: false } & BooksFault);
 
 const pageSize = 2000;
 

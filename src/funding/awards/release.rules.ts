@@ -12,14 +12,7 @@ export function nextPayment(award: Award): TrancheNow | undefined {
 }
 
 type Release =
-  | 'acceptance'
-  | 'signature'
-  | 'report'
-  | 'final'
-  | 'guarantee'
-  | 'reported'
-  | 'payable'
-  | 'ordered';
+  'acceptance' | 'signature' | 'report' | 'final' | 'guarantee' | 'reported' | 'payable' | 'ordered';
 
 export function releaseOf(award: Award, tranche: TrancheNow): Release {
   const { state, basis } = tranche;

@@ -160,11 +160,7 @@ export function deMinimisCount(
 }
 
 export type CeilingRefusal =
-  | 'OVER_CAP'
-  | 'OVER_DE_MINIMIS'
-  | 'DE_MINIMIS_UNEXPLAINED'
-  | 'REGIME_REQUIRED'
-  | 'NOT_MINORITY';
+  'OVER_CAP' | 'OVER_DE_MINIMIS' | 'DE_MINIMIS_UNEXPLAINED' | 'REGIME_REQUIRED' | 'NOT_MINORITY';
 
 /**
  * The ceilings that count what the beneficiary has already received: the cap of the track, de minimis, the fund's stake (FND-03, FND-06).

@@ -6,12 +6,7 @@ import type { Objection, Particulars } from '#kit/http/objection.ts';
 import { balanceFault, endToEndIdOf, joinLabel, type Movement, type Statement } from './statement.rules.ts';
 
 export type CamtRefusal =
-  | 'NOT_XML'
-  | 'HAS_DOCTYPE'
-  | 'NOT_CAMT'
-  | 'UNREADABLE'
-  | 'AMOUNT_CURRENCY'
-  | 'OUT_OF_BALANCE';
+  'NOT_XML' | 'HAS_DOCTYPE' | 'NOT_CAMT' | 'UNREADABLE' | 'AMOUNT_CURRENCY' | 'OUT_OF_BALANCE';
 
 /** The elements read here have kept their names since version 02. */
 const camt053 = /^urn:iso:std:iso:20022:tech:xsd:camt\.053\.001\.(0[2-9]|[1-9]\d)$/;

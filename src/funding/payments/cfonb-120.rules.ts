@@ -6,11 +6,7 @@ import type { Objection } from '#kit/http/objection.ts';
 import { balanceFault, endToEndIdOf, joinLabel, type Movement, type Statement } from './statement.rules.ts';
 
 export type CfonbRefusal =
-  | 'RECORD_UNREADABLE'
-  | 'RECORD_MISPLACED'
-  | 'STATEMENT_UNFINISHED'
-  | 'AMOUNT_CURRENCY'
-  | 'OUT_OF_BALANCE';
+  'RECORD_UNREADABLE' | 'RECORD_MISPLACED' | 'STATEMENT_UNFINISHED' | 'AMOUNT_CURRENCY' | 'OUT_OF_BALANCE';
 
 /** First and last position of each zone, from 1. */
 const zones = {

@@ -42,8 +42,7 @@ export type AnswerRefusal = 'REQUEST_RESOLVED' | 'NO_CORRECTION_ASKED' | 'VERSIO
 
 /** How the team answers: in words, by a version already filed, or by the one it is preparing. */
 export type TeamAnswer =
-  | { readonly how: 'explained' | 'promised' }
-  | { readonly how: 'corrected'; version: number };
+  { readonly how: 'explained' | 'promised' } | { readonly how: 'corrected'; version: number };
 
 /**
  * Why an answer is refused, all at once. A question calls for no version; a version filed before the request was

@@ -25,7 +25,7 @@ export function connected(matrix: Matrix, start: Chosen, worst = Number.POSITIVE
   let groups = countGroups(matrix, chosen);
   let tries = 0;
   const reviews = (): number[] => [...chosen.keys()].filter((at) => chosen[at] === 1);
-  for (let again = true; again && groups > 1; ) {
+  for (let again = true; again && groups > 1;) {
     again = false;
     const list = reviews();
     for (const one of list) {

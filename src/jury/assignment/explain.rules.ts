@@ -84,7 +84,7 @@ function groupsOf(matrix: Matrix, chosen: Chosen): Set<number> {
   const rootOf = (at: number): number => {
     let root = at;
     while (parent[root] !== root) root = parent[root] ?? root;
-    for (let on = at; on !== root; ) {
+    for (let on = at; on !== root;) {
       const next = parent[on] ?? root;
       parent[on] = root;
       on = next;

@@ -191,7 +191,7 @@ export function estimateVariances(scores: Scores, given: number | null, scale: J
   }
   let best = likelihoodAt(scores, given, free, 0, 0);
   for (let step = 2; step >= finest; step /= 2) {
-    for (let moved = true; moved; ) {
+    for (let moved = true; moved;) {
       moved = false;
       for (const [f, b] of [
         [step, 0],

@@ -1,7 +1,6 @@
 /** What an act answers: the value, or every reason for refusing it at once. Refusals are values with names, never exceptions. */
 export type Result<T, R> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly refusals: readonly R[] };
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly refusals: readonly R[] };
 
 export function ok<T>(value: T): { readonly ok: true; readonly value: T } {
   return { ok: true, value };

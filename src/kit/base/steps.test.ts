@@ -17,7 +17,7 @@ test('other work runs between two long steps', async () => {
     hasRun = true;
   });
   function* untilItRan() {
-    for (const end = performance.now() + 2000; !hasRun && performance.now() < end; ) yield;
+    for (const end = performance.now() + 2000; !hasRun && performance.now() < end;) yield;
     return hasRun;
   }
   assert.equal(await runStepsWithPauses(untilItRan()), true);

@@ -68,7 +68,7 @@ function merge<Row>(kept: readonly Row[], added: readonly Row[], compare: (a: Ro
   const merged = kept.concat(added);
   let [from, to] = [0, 0];
   for (const row of added) {
-    for (const until = placeOf(kept, row, from, compare); from < until; ) merged[to++] = kept[from++] as Row;
+    for (const until = placeOf(kept, row, from, compare); from < until;) merged[to++] = kept[from++] as Row;
     merged[to++] = row;
   }
   while (from < kept.length) merged[to++] = kept[from++] as Row;

@@ -73,14 +73,7 @@ export interface WrittenBackup {
 }
 
 export type BackupFailure =
-  | 'NO_SPACE'
-  | 'BUCKET'
-  | 'SAME_BUCKET'
-  | 'ADDRESS'
-  | 'SECRET'
-  | 'READ_BACK'
-  | 'INTERRUPTED'
-  | 'OTHER';
+  'NO_SPACE' | 'BUCKET' | 'SAME_BUCKET' | 'ADDRESS' | 'SECRET' | 'READ_BACK' | 'INTERRUPTED' | 'OTHER';
 
 export class BackupFailed extends Error {
   readonly failure: BackupFailure;

@@ -28,7 +28,7 @@ function easterSunday(year: number): string {
 /** The last of so many working days, counted from the next day. */
 export function addWorkingDays(day: string, count: number): string {
   let last = day;
-  for (let left = count; left > 0; ) {
+  for (let left = count; left > 0;) {
     last = addDays(last, 1);
     if (isWorkingDay(last)) left -= 1;
   }

@@ -27,5 +27,4 @@ export interface WorkerFault {
 }
 
 export type WorkerAnswer =
-  | { id: number; rows: unknown[]; affectedRows: number }
-  | { id: number; error: WorkerFault };
+  { id: number; rows: unknown[]; affectedRows: number } | { id: number; error: WorkerFault };

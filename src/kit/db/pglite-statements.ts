@@ -131,7 +131,7 @@ export class PreparedStatements {
 
   #read(bytes: Buffer, { columns }: Statement): Answer {
     const answer: Answer = { rows: [], affectedRows: 0 };
-    for (let start = 0; start < bytes.length; ) {
+    for (let start = 0; start < bytes.length;) {
       const end = start + 1 + bytes.readInt32BE(start + 1);
       if (bytes[start] === dataRow) answer.rows.push(this.#row(bytes, start + 7, columns));
       else if (bytes[start] === errorResponse) decode(bytes.subarray(start, end));

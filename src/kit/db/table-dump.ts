@@ -71,7 +71,7 @@ export async function* linesOf(connection: Connection, table: TableLayout): Asyn
   await connection.exec(
     `declare dump no scroll cursor for select ${text} as line from ${name} stored order by ${order}`,
   );
-  for (let count = counts.shift() ?? 100; ; ) {
+  for (let count = counts.shift() ?? 100; ;) {
     const lines = (await select<{ line: string }>(connection, `fetch ${count} from dump`)).map(
       (row) => row.line,
     );

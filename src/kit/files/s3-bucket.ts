@@ -204,7 +204,7 @@ export class S3Bucket {
   /** https://docs.aws.amazon.com/AmazonS3/latest/API/API_ListObjectsV2.html */
   async *keys(prefix = ''): AsyncGenerator<string> {
     const query = `?list-type=2${prefix && `&prefix=${encodeURIComponent(prefix)}`}`;
-    for (let next = ''; ; ) {
+    for (let next = ''; ;) {
       const answer = await this.#send('GET', query + next, this.#deadline());
       const xml = await xmlOf(answer);
       if (answer.status === 404) throw this.#missing();

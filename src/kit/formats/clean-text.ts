@@ -44,7 +44,7 @@ function mapRuns(
   rewrite: (run: string[], before: string, after: string) => string[],
 ): string[] {
   const parts: string[][] = [];
-  for (let start = 0; start < lines.length; ) {
+  for (let start = 0; start < lines.length;) {
     let end = start;
     while (end < lines.length && test(lines[end] ?? '')) end += 1;
     if (end > start) parts.push(rewrite(lines.slice(start, end), lines[start - 1] ?? '', lines[end] ?? ''));

@@ -30,7 +30,7 @@ function* partsOf(bytes: Buffer, brackets: '{}' | '[]'): Generator<Buffer> {
     throw new SyntaxError(`this JSON value is not within ${brackets}`);
   const inside = trimmed(whole.subarray(1, -1));
   if (inside.length === 0) return;
-  for (let from = 0; from <= inside.length; ) {
+  for (let from = 0; from <= inside.length;) {
     const end = endOfPart(inside, from);
     yield trimmed(inside.subarray(from, end));
     from = end + 1;

@@ -21,9 +21,7 @@ export interface WordedRefusal {
 
 /** A code alone is about the whole form. */
 export type FormRefusal<Code extends string> =
-  | Code
-  | ({ readonly code: Code; readonly field?: string | null | undefined } & Particulars)
-  | WordedRefusal;
+  Code | ({ readonly code: Code; readonly field?: string | null | undefined } & Particulars) | WordedRefusal;
 
 type Texts = Readonly<Record<string, string>>;
 

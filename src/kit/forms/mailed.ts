@@ -12,9 +12,7 @@ export interface Mailed {
 
 /** A function runs only if the form is shown. Null: it mails nobody. */
 export type Mails<Args extends unknown[] = []> =
-  | Mailed
-  | null
-  | ((...args: Args) => Mailed | null | Promise<Mailed | null>);
+  Mailed | null | ((...args: Args) => Mailed | null | Promise<Mailed | null>);
 
 export const mailConditions = {
   accepted: { fr: 'Si vous acceptez', en: 'If you accept' },

@@ -89,7 +89,7 @@ async function keptOf(
   const reader = response.body?.getReader();
   const chunks: Uint8Array[] = [];
   const deadline = performance.now() + streamedFrom.ms;
-  for (let size = 0; reader; ) {
+  for (let size = 0; reader;) {
     const next = reader.read();
     const read = await within(Math.max(0, deadline - performance.now()), next);
     if (read?.done) break;

@@ -7,14 +7,7 @@ import type { JobRequest } from './job-request.ts';
 import type { KeptAnswer } from './kept-answer.ts';
 
 export type Phase =
-  | 'working'
-  | 'waiting'
-  | 'reading'
-  | 'downloading'
-  | 'checking'
-  | 'writing'
-  | 'undoing'
-  | 'exporting';
+  'working' | 'waiting' | 'reading' | 'downloading' | 'checking' | 'writing' | 'undoing' | 'exporting';
 
 export interface Progress {
   readonly phase: Phase;

@@ -87,7 +87,7 @@ test('a PDF has its issuer’s letterhead, its Markdown and its signers', {
 /** The XML parts of a ZIP archive, end to end. */
 function xmlOf(zip: Buffer): string {
   let xml = '';
-  for (let at = 0; zip.readUInt32LE(at) === 0x04034b50; ) {
+  for (let at = 0; zip.readUInt32LE(at) === 0x04034b50;) {
     const start = at + 30 + zip.readUInt16LE(at + 26) + zip.readUInt16LE(at + 28);
     const end = start + zip.readUInt32LE(at + 18);
     if (zip.toString('latin1', at + 30, start).endsWith('.xml'))

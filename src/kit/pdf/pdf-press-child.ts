@@ -29,8 +29,7 @@ export interface InspectionJob {
 }
 
 export type Printed =
-  | { readonly ok: true; readonly bytes: Uint8Array }
-  | { readonly ok: false; readonly message: string };
+  { readonly ok: true; readonly bytes: Uint8Array } | { readonly ok: false; readonly message: string };
 
 // Only `pdf-press.ts` starts this file, as a process of its own.
 const brochureParts = readFileSync(new URL('./brochure-parts.typ', import.meta.url), 'utf8');

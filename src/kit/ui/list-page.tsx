@@ -29,9 +29,7 @@ export interface ListHead {
 
 /** The heading's parts; or the one frame that was asked for; or the address to go to instead. */
 export type ListPart =
-  | { readonly head: ListHead }
-  | { readonly listFrame: VNode }
-  | { readonly redirect: string };
+  { readonly head: ListHead } | { readonly listFrame: VNode } | { readonly redirect: string };
 
 const listParts = new WeakMap<Request, ListPart>();
 

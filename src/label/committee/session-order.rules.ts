@@ -148,7 +148,7 @@ function bettered(apart: Apart, forced: Forced, from: readonly number[]): number
   const whole = (order: readonly number[]) => aroundPins(apart, forced, [...order]);
   let best = free;
   let cost = total(apart, whole(best));
-  for (let moved = true; moved; ) {
+  for (let moved = true; moved;) {
     moved = false;
     for (let one = 0; one < free.length; one += 1)
       for (let place = 0; place < free.length; place += 1) {
@@ -191,11 +191,7 @@ export interface SessionPlan {
 const seed = 2014;
 
 export type PlanCode =
-  | 'NO_COMMITTEE'
-  | 'NOTHING_TO_PLACE'
-  | 'PIN_INVALID'
-  | 'QUORUM_OUT_OF_REACH'
-  | 'CHAIR_KEPT_OUT';
+  'NO_COMMITTEE' | 'NOTHING_TO_PLACE' | 'PIN_INVALID' | 'QUORUM_OUT_OF_REACH' | 'CHAIR_KEPT_OUT';
 
 /** What the page shows and what the act writes: one order, with who moves and whether the quorum can be reached. */
 export function planSession(

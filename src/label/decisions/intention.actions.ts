@@ -80,10 +80,7 @@ export async function tellIntention(
 }
 
 export type AnswerIntentionRefusal =
-  | WrittenFault
-  | 'ALREADY_REPLIED'
-  | 'NOTHING_INTENDED'
-  | 'DECIDED_MEANWHILE';
+  WrittenFault | 'ALREADY_REPLIED' | 'NOTHING_INTENDED' | 'DECIDED_MEANWHILE';
 
 /**
  * The candidate's answer to an intended refusal or withdrawal (L122-1 CRPA): once, by the team's lead. It ends the wait. One that

@@ -25,11 +25,7 @@ import { findSession, sessionDossiers, toldSession } from './sessions.queries.ts
 
 /** `CONFLICTS_CHANGED`: not those the office had read. `ALL_IN_CONFLICT`: nothing of this session could be entrusted to them. */
 export type InviteExpertRefusal =
-  | 'NO_PROFILE'
-  | 'NO_ADDRESS'
-  | 'CONFLICTS_CHANGED'
-  | 'ALL_IN_CONFLICT'
-  | 'ALREADY_INVITED';
+  'NO_PROFILE' | 'NO_ADDRESS' | 'CONFLICTS_CHANGED' | 'ALL_IN_CONFLICT' | 'ALREADY_INVITED';
 
 export interface ExpertInvited {
   readonly session: string;

@@ -73,11 +73,7 @@ export interface DossierPlace {
 
 /** `NOT_PROPOSED`: only what the office deemed mature goes before a committee (T11). `ON_ANOTHER_SESSION`: one at a time. */
 export type PlaceDossierRefusal =
-  | 'NOT_PROPOSED'
-  | 'ON_ANOTHER_SESSION'
-  | 'OTHER_STANDING'
-  | 'OTHER_GRID'
-  | 'JUST_CHANGED';
+  'NOT_PROPOSED' | 'ON_ANOTHER_SESSION' | 'OTHER_STANDING' | 'OTHER_GRID' | 'JUST_CHANGED';
 
 /**
  * Puts a candidature among what a session looks at, or corrects what is known of one that is there: who carries it, where it lies, what

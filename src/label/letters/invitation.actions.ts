@@ -79,9 +79,7 @@ const notReminded = {
 } as const;
 
 export type RemindLetterRefusal =
-  | 'FILE_CLOSED'
-  | (typeof notReminded)[keyof typeof notReminded]
-  | ReminderObstacle;
+  'FILE_CLOSED' | (typeof notReminded)[keyof typeof notReminded] | ReminderObstacle;
 
 const whyNotReminded: Readonly<Partial<Record<LetterState, RemindLetterRefusal>>> = notReminded;
 

@@ -60,8 +60,7 @@ export interface Told {
 }
 
 export type ReplyRefusal =
-  | { readonly code: 'NOT_TOLD' }
-  | { readonly code: 'REPLY_RUNNING'; readonly until: string };
+  { readonly code: 'NOT_TOLD' } | { readonly code: 'REPLY_RUNNING'; readonly until: string };
 
 /**
  * Has the territory been heard (JRY-25)? It was told, and it answered or let its days pass. Only the last version told counts: a report

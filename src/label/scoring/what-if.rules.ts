@@ -7,12 +7,7 @@ import type { Fault } from '#kit/http/form.ts';
 import type { WhatIf } from '../model/score-scale.rules.ts';
 
 export type WhatIfFault =
-  | 'NOT_A_WEIGHT'
-  | 'WEIGHTS_ALL_ZERO'
-  | 'NOT_ON_SCALE'
-  | 'NOT_A_COUNT'
-  | 'NOT_AN_AMOUNT'
-  | 'AMOUNTS_TOGETHER';
+  'NOT_A_WEIGHT' | 'WEIGHTS_ALL_ZERO' | 'NOT_ON_SCALE' | 'NOT_A_COUNT' | 'NOT_AN_AMOUNT' | 'AMOUNTS_TOGETHER';
 
 /** Names of the fields, which are those of the address as well: an address says the whole hypothesis. */
 export const whatIfFields = { threshold: 'seuil', places: 'places', budget: 'budget', each: 'cout' } as const;

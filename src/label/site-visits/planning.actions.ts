@@ -73,12 +73,7 @@ export async function planSiteVisit(
 }
 
 export type ChangeVisitRefusal =
-  | 'PLAN_FIXED'
-  | 'PLAN_STALE'
-  | 'HOUR_REQUIRED'
-  | 'DAY_PAST'
-  | 'CRITERION_UNKNOWN'
-  | 'ALREADY_DONE';
+  'PLAN_FIXED' | 'PLAN_STALE' | 'HOUR_REQUIRED' | 'DAY_PAST' | 'CRITERION_UNKNOWN' | 'ALREADY_DONE';
 
 /**
  * Another version of a plan, until the eve of the visit: from its day on, who really came is said in the report. `version` is the one

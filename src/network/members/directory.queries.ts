@@ -55,7 +55,7 @@ export async function siteDirectory(
 ): Promise<ReadDirectory | null> {
   if (!member?.content || !member.readAt || member.kind === 'spreadsheet') return null;
   const organisations: Organisation[] = [];
-  for (let isFull = true; isFull; ) {
+  for (let isFull = true; isFull;) {
     const { rows } = await sql<ListedEntry>`select ${entryColumns} from network.company
       where member_id = ${member.id} and slug > ${organisations.at(-1)?.slug ?? ''}
       order by slug limit ${rowsPerStatement}`.execute(db);

@@ -42,7 +42,7 @@ async function readSums({ db }: Reader): Promise<Map<string, number>> {
 }
 
 async function* batchesOf({ db }: Reader, memberId: string): AsyncGenerator<Row[]> {
-  for (let after: string | undefined = ''; after !== undefined; ) {
+  for (let after: string | undefined = ''; after !== undefined;) {
     const { rows }: { rows: Row[] } = await sql<Row>`
       select slug, name, siren, commune, sectors, champion, searched, summary, ${rowHash} as hash from network.company
       where member_id = ${memberId} and slug > ${after} order by slug limit ${batchRows}`.execute(db);

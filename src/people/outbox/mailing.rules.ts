@@ -81,13 +81,7 @@ export function formAddress(path: string, query: string, name: string, value: st
 }
 
 export type MailingObstacle =
-  | 'NO_EVENT'
-  | 'NO_MAIL_SERVER'
-  | 'NONE_SELECTED'
-  | 'SELECTION_GONE'
-  | 'NO_GROUP'
-  | 'NO_ADDRESS'
-  | 'TOO_MANY';
+  'NO_EVENT' | 'NO_MAIL_SERVER' | 'NONE_SELECTED' | 'SELECTION_GONE' | 'NO_GROUP' | 'NO_ADDRESS' | 'TOO_MANY';
 
 export function mailingObstacle(
   { reached, missed, addresses }: Mailing,

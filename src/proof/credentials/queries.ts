@@ -138,7 +138,7 @@ export async function bundleOf(ctx: Ctx, issued: Issued): Promise<Bundle> {
   const ring = await keyRing(ctx);
   const others = await credentialsOf(ctx, issued.holder);
   const earlier: Credential[] = [];
-  for (let link = issued.credential.previousCredential; link && earlier.length < others.length; ) {
+  for (let link = issued.credential.previousCredential; link && earlier.length < others.length;) {
     const { id } = link;
     const previous = others.find((one) => one.credential.id === id)?.credential;
     if (previous) earlier.push(previous);

@@ -1,15 +1,7 @@
 import type { Credential } from '../format/credential.rules.ts';
 
 export type CheckName =
-  | 'format'
-  | 'signature'
-  | 'issuer'
-  | 'dates'
-  | 'revocation'
-  | 'suspension'
-  | 'chain'
-  | 'act'
-  | 'dossier';
+  'format' | 'signature' | 'issuer' | 'dates' | 'revocation' | 'suspension' | 'chain' | 'act' | 'dossier';
 
 export type Answer = 'yes' | 'no' | 'unverifiable';
 

@@ -22,13 +22,7 @@ export interface Presentation {
 }
 
 export type PresentationGap =
-  | 'logo'
-  | 'french'
-  | 'english'
-  | 'outdatedEnglish'
-  | 'website'
-  | 'uncheckedWebsite'
-  | 'address';
+  'logo' | 'french' | 'english' | 'outdatedEnglish' | 'website' | 'uncheckedWebsite' | 'address';
 
 export function presentationGaps(one: Presentation): PresentationGap[] {
   const gaps: PresentationGap[] = [];

@@ -171,7 +171,7 @@ export function thoseActors(ids?: Iterable<string>): Those {
  * are answered meanwhile. What is written meanwhile may be seen in part.
  */
 export async function* thoseInBatches(ctx: Reader, size = batchActors): AsyncGenerator<Those> {
-  for (let after: string | null = null; ; ) {
+  for (let after: string | null = null; ;) {
     await (ctx.giveWay ?? pause)();
     const isLater: RawBuilder<unknown> = after === null ? sql`true` : sql`id > ${after}::uuid`;
     const { rows } = await sql<{ ids: string }>`select array_to_string(array(

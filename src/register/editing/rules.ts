@@ -19,11 +19,7 @@ import { type CorrectionFaultCode, mayBeRemoved, readField } from '../updates/co
 import { movedAbroad } from './abroad.rules.ts';
 
 export type ActorFormCode =
-  | CorrectionFaultCode
-  | 'REQUIRED'
-  | 'INCLUSION_INVALID'
-  | 'DATES_REVERSED'
-  | 'NO_VALUE';
+  CorrectionFaultCode | 'REQUIRED' | 'INCLUSION_INVALID' | 'DATES_REVERSED' | 'NO_VALUE';
 
 const typedFields = actorFields.filter((field) => field !== 'domains');
 

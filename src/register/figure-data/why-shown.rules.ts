@@ -4,16 +4,7 @@ import type { TotalledType } from './figures.rules.ts';
 import { marksByStrength } from './shown.rules.ts';
 
 export type FigureBecause =
-  | 'only'
-  | 'agreed'
-  | 'known'
-  | 'date'
-  | 'mark'
-  | 'public'
-  | 'latest'
-  | 'fact'
-  | 'last'
-  | 'first';
+  'only' | 'agreed' | 'known' | 'date' | 'mark' | 'public' | 'latest' | 'fact' | 'last' | 'first';
 
 /** `code` is null for a company fact. */
 type Compared = ActorFigure & { readonly code?: string | null; readonly confidential?: boolean };

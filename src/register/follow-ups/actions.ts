@@ -22,9 +22,7 @@ type Closed = 'FOLLOW_UP_CLOSED';
 export type Changed<Refusal = never> = Promise<Result<string | null, Refusal | Repeated>>;
 
 export type FollowUpChange =
-  | { readonly isDone: true }
-  | { readonly dueOn: string }
-  | { readonly ownerId: string | null };
+  { readonly isDone: true } | { readonly dueOn: string } | { readonly ownerId: string | null };
 
 interface NewNote {
   readonly body: string;

@@ -32,12 +32,7 @@ import { holdImport, type ImportNow } from './queries.ts';
 import { discardFile } from './upload.actions.ts';
 
 export type ApplyRefusal =
-  | Repeated
-  | DuesRefusal
-  | 'NOT_A_DRAFT'
-  | 'NOT_JUDGED'
-  | 'REGISTER_MOVED'
-  | 'NOTHING_TO_IMPORT';
+  Repeated | DuesRefusal | 'NOT_A_DRAFT' | 'NOT_JUDGED' | 'REGISTER_MOVED' | 'NOTHING_TO_IMPORT';
 
 export interface Confirmation extends Ticked {
   readonly id: string;

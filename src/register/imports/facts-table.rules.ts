@@ -408,8 +408,7 @@ export function dateOfRow(type: FactType, cell: (name: ColumnName) => string): s
 }
 
 export type FactsChoiceFault =
-  | { readonly code: 'NO_DATE_COLUMN' }
-  | { readonly code: 'FIGURE_TWICE'; readonly column: number };
+  { readonly code: 'NO_DATE_COLUMN' } | { readonly code: 'FIGURE_TWICE'; readonly column: number };
 
 /** What keeps these columns from being read as facts. */
 export function factsColumnFaults({ columns, answers }: Choices): FactsChoiceFault[] {

@@ -75,10 +75,7 @@ export async function discardFile(tx: Tx, { territoryId, fileSha256 }: ImportNow
 }
 
 type StartRefusal =
-  | SourceFault
-  | SheetFault
-  | Repeated
-  | { readonly field: 'file'; readonly code: 'FILE_MISSING' };
+  SourceFault | SheetFault | Repeated | { readonly field: 'file'; readonly code: 'FILE_MISSING' };
 
 /**
  * Begins an import: the file is read once from end to end, so that what cannot be read is said now, and its first rows are kept to

@@ -53,8 +53,7 @@ const comparedFields = [
 
 /** `linkId` is the link that a purchase added. */
 type Receipt =
-  | { readonly absorbed: string }
-  | { readonly a: string; readonly b: string; readonly linkId?: string | null };
+  { readonly absorbed: string } | { readonly a: string; readonly b: string; readonly linkId?: string | null };
 
 /** The proposed one is kept, unless the team chooses the other. */
 function keptFirst({ a, b }: ListedPair, chosen?: string): Sides {

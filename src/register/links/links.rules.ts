@@ -21,12 +21,7 @@ export interface LinkForm {
 }
 
 export type LinkFaultCode =
-  | SourceFaultCode
-  | 'TYPE_UNKNOWN'
-  | 'OTHER_REQUIRED'
-  | 'FROM_UNREAD'
-  | 'UNTIL_UNREAD'
-  | 'UNTIL_BEFORE_FROM';
+  SourceFaultCode | 'TYPE_UNKNOWN' | 'OTHER_REQUIRED' | 'FROM_UNREAD' | 'UNTIL_UNREAD' | 'UNTIL_BEFORE_FROM';
 
 export interface LinkFault<Code extends string = LinkFaultCode> {
   readonly field: keyof LinkForm | keyof GivenSource | null;

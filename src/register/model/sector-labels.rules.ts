@@ -97,7 +97,7 @@ function firstTerm(words: readonly string[]): [Term | undefined, number] {
 
 function sectorsAmong(words: readonly string[]): Domain[] {
   const found = new Set<Domain>();
-  for (let at = 0; at < words.length; ) {
+  for (let at = 0; at < words.length;) {
     const [term, length] = firstTerm(words.slice(at, at + termWordsMax));
     for (const sector of term?.sectors ?? []) found.add(sector);
     at += length;

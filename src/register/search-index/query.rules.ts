@@ -146,7 +146,7 @@ export function readQuery(typed: string): Query {
     const texts = words.map((word) => word.text);
     const lang = languageOf(wordsOf(typed));
     const terms: Term[] = [];
-    for (let at = 0; at < words.length; ) {
+    for (let at = 0; at < words.length;) {
       let end = Math.min(words.length, at + phraseWordsMax);
       while (end > at + 1 && lookUp(texts.slice(at, end)).length === 0) end -= 1;
       terms.push(termOf(words.slice(at, end), at, lang));

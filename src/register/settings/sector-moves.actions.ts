@@ -12,11 +12,7 @@ import { moveValues, restoreValues, type Writer } from './sector-values.actions.
 import { movesBack, restorableSectors } from './terms.queries.ts';
 
 export type MoveFault =
-  | 'NONE_SELECTED'
-  | 'NOTHING_TO_CHANGE'
-  | 'SECTOR_GONE'
-  | 'PARENT_UNKNOWN'
-  | 'NAME_TAKEN';
+  'NONE_SELECTED' | 'NOTHING_TO_CHANGE' | 'SECTOR_GONE' | 'PARENT_UNKNOWN' | 'NAME_TAKEN';
 
 async function withdrawInto(
   writer: Writer,

@@ -64,8 +64,7 @@ function change<Refusal = never>(
 }
 
 type LinkRequest =
-  | OwnSubscription
-  | { readonly email: string; readonly lang: Lang; readonly replaces: string };
+  OwnSubscription | { readonly email: string; readonly lang: Lang; readonly replaces: string };
 
 /** Mails a link to confirm, whether or not the address is known. Anybody can type any address, so the mail holds nothing that they wrote. */
 export function requestConfirmation(

@@ -158,7 +158,7 @@ export class Sheet {
   /** The same for the rows that came after the page. */
   readAgain(): void {
     void this.#inTurn(async () => {
-      for (let offset = this.#page.rows.length; offset < this.#sections.lastLoaded; ) {
+      for (let offset = this.#page.rows.length; offset < this.#sections.lastLoaded;) {
         const { rows } = await fetchBlock(this.#page.addresses.rows, offset);
         if (rows.length === 0) return;
         this.#takeCells(rows);

@@ -102,8 +102,7 @@ export interface ClaimRequest {
 }
 
 export type ClaimRefusal =
-  | { readonly code: AddressFaultCode }
-  | { readonly code: 'MAILBOX_LIMIT'; readonly retryAt: Date };
+  { readonly code: AddressFaultCode } | { readonly code: 'MAILBOX_LIMIT'; readonly retryAt: Date };
 
 /**
  * Sends a personal link to who claims a profile, when the address is of the domain of its own website. Beyond the profile's daily

@@ -34,7 +34,7 @@ type PlaceRow = Pick<Establishment, 'role' | 'signs' | 'postcode' | 'commune' | 
  * index is made of, and no establishment that adds nothing to them, because a million whole units take minutes.
  */
 export async function* readNames(ctx: Pick<Ctx, 'db'>): AsyncGenerator<readonly ToldNames[]> {
-  for (let after = ''; ; ) {
+  for (let after = ''; ;) {
     const { rows: units } = await sql<NamesRow>`
       select siren, legal_name, acronym, usual_names, legal_form, diffusion from sirene.legal_unit
       where siren > ${after} and legal_form is distinct from '1000' order by siren limit ${pageSize}`.execute(

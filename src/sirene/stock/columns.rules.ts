@@ -282,11 +282,7 @@ export type StoredCell = string | null | readonly string[];
 
 /** Right, and not kept: each is counted, none is a fault. */
 export type AsideReason =
-  | 'NATURAL_PERSON'
-  | 'NEWER_KNOWN'
-  | 'UNIT_UNKNOWN'
-  | 'OUTSIDE_PERIMETER'
-  | 'UNIT_REPEATED';
+  'NATURAL_PERSON' | 'NEWER_KNOWN' | 'UNIT_UNKNOWN' | 'OUTSIDE_PERIMETER' | 'UNIT_REPEATED';
 
 /** What becomes of a row of a stock file. `cells` are in the order of the reader’s columns. */
 export type StockRow =

@@ -27,14 +27,7 @@ export function proposedBasis(purpose: Purpose, { contacts }: LegalSettings): Le
 
 export type LegalPage = 'contact' | 'accessibility' | 'privacy' | 'notice';
 export type MissingFact =
-  | 'contacts'
-  | 'phone'
-  | 'director'
-  | 'dpo'
-  | 'host'
-  | 'transfers'
-  | 'bases'
-  | 'plans';
+  'contacts' | 'phone' | 'director' | 'dpo' | 'host' | 'transfers' | 'bases' | 'plans';
 
 export const missingFactPaths: Readonly<Record<MissingFact, string>> = {
   contacts: legalPaths.contacts,

@@ -54,11 +54,7 @@ export async function attachPiece(
 }
 
 export type ExplainPieceBlankRefusal =
-  | 'REASON_REQUIRED'
-  | 'REASON_TOO_LONG'
-  | 'SLOT_UNKNOWN'
-  | 'SLOT_FILLED'
-  | 'FILE_CLOSED';
+  'REASON_REQUIRED' | 'REASON_TOO_LONG' | 'SLOT_UNKNOWN' | 'SLOT_FILLED' | 'FILE_CLOSED';
 
 /** Says why a required piece is not there (LBL-07, F1.10). A later reason is added beside the earlier one. */
 export async function explainPieceBlank(

@@ -41,7 +41,7 @@ export const wordCount = (text: string): number => text.slice(0, 400).match(/[\p
 /** Without the notes that it calls, and without the parentheses and signs at its end. */
 export function withoutAsides(text: string): string {
   let bare = text.replace(/ ?\(note [^)]{1,5}\)/g, '').trim();
-  for (let before = ''; before !== bare; ) {
+  for (let before = ''; before !== bare;) {
     before = bare;
     bare = bare.replace(/(?:[(（][^()（）]*[)）]\.?|\[[^[\]]*\]|[*:：])$/, '').trim();
   }

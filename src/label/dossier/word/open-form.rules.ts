@@ -85,7 +85,7 @@ function openedRows(table: UploadedBlock, rows: readonly Row[], opening: Opening
   const shapeOf = (row: Row = []): string => row.map(({ start }) => start).join();
   const questionShapes = new Set(rows.filter(isBeside).map(shapeOf));
   const blocks: UploadedBlock[] = [];
-  for (let y = 0; y < rows.length; ) {
+  for (let y = 0; y < rows.length;) {
     const [row = [], below] = rows.slice(y, y + 2);
     const labels = labelsOf(row);
     const [label] = labels;

@@ -26,10 +26,7 @@ export interface SentOffer {
 }
 
 type Refusal =
-  | 'FILE_CLOSED'
-  | 'NO_ROOM'
-  | 'DECIDED'
-  | { readonly code: 'TOO_MANY_TODAY'; readonly retryAt: Date };
+  'FILE_CLOSED' | 'NO_ROOM' | 'DECIDED' | { readonly code: 'TOO_MANY_TODAY'; readonly retryAt: Date };
 
 /** Locks the candidature, so that simultaneous offers count each other. */
 async function whyRefused(tx: Tx, candidatureId: string, { file }: SentOffer): Promise<Refusal | null> {

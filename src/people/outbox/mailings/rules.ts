@@ -62,12 +62,7 @@ export interface MailingCounts {
 
 export type CountedMailing = StoredMailing & MailingCounts;
 export type ShownState =
-  | Exclude<StoredState, 'queued'>
-  | 'sending'
-  | 'sent'
-  | 'failed'
-  | 'stopped'
-  | 'interrupted';
+  Exclude<StoredState, 'queued'> | 'sending' | 'sent' | 'failed' | 'stopped' | 'interrupted';
 
 export function isUnsent({ state }: Pick<StoredMailing, 'state'>): boolean {
   return state === 'draft' || state === 'scheduled' || state === 'held';

@@ -58,7 +58,7 @@ function rowsOf(spokes: Hub['spokes']): number {
 function placeCards(hubs: readonly Hub[], frame: Frame): Card[] {
   const across = Math.max(1, Math.floor(frame.width / 400));
   const cards: Card[] = [];
-  for (let y = 1; cards.length < hubs.length; ) {
+  for (let y = 1; cards.length < hubs.length;) {
     const line = hubs.slice(cards.length, cards.length + (hubs[cards.length]?.isCentre ? 1 : across));
     const width = Math.floor((frame.width - 2 + gap) / (y === 1 ? line.length : across)) - gap;
     const sized = line.map((hub, rank) => {
