@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseThreshold } from '#champions/rule-sets/threshold.rules.ts';
 import { parseFigureValue } from '#evidence/core/forms.rules.ts';
 import type { Lang } from '#kit/base/i18n.ts';
@@ -56,9 +56,9 @@ async function readsBack(
   else assert.equal(bound(bound(text, lang)?.typed)?.value, value);
 }
 
-test('a printed amount reads back', () =>
-  fc.assert(
-    fc.asyncProperty(langs, wholes, fc.constantFrom(1n, 100n, 10_000n), async (lang, whole, unit) => {
+test('a printed amount reads back', async () =>
+  await fc.assert(
+    fc.property(langs, wholes, fc.constantFrom(1n, 100n, 10_000n), async (lang, whole, unit) => {
       for (const print of [formatAmount, typedAmount, formatShortAmount]) {
         const cents = BigInt(print === formatShortAmount ? Number(whole.toPrecision(3)) : whole) * unit;
         const text = print(cents, lang);
@@ -70,9 +70,9 @@ test('a printed amount reads back', () =>
     }),
   ));
 
-test('a printed number, count or share reads back', () =>
-  fc.assert(
-    fc.asyncProperty(langs, wholes, fc.constantFrom(1, -1, 10, 1000, -1000), async (lang, whole, divisor) => {
+test('a printed number, count or share reads back', async () =>
+  await fc.assert(
+    fc.property(langs, wholes, fc.constantFrom(1, -1, 10, 1000, -1000), async (lang, whole, divisor) => {
       const value = whole / divisor;
       for (const text of [formatNumber(value, lang), typedNumber(value, lang)]) {
         await readsBack('number', text, lang, value);
@@ -86,9 +86,9 @@ test('a printed number, count or share reads back', () =>
     }),
   ));
 
-test('a printed day reads back', () =>
-  fc.assert(
-    fc.asyncProperty(langs, fc.nat(40_000), async (lang, days) => {
+test('a printed day reads back', async () =>
+  await fc.assert(
+    fc.property(langs, fc.nat(40_000), async (lang, days) => {
       const day = new Date(Date.UTC(1990, 0, 1 + days)).toISOString().slice(0, 10);
       const cell = describeField({ key: 'a', type: 'date', label: { fr: '', en: '' } });
       for (const text of [formatPartialDate(day, lang), cell.show(day, lang)]) {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { formWords } from '#kit/forms/messages.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
 import { apiAs } from '../../test/harness/api-client.ts';
@@ -222,7 +222,9 @@ async function crawl(visitor: Visitor): Promise<string[]> {
 const kinds = ['post', 'page', 'event'] as const;
 const move = fc.record({ slot: fc.nat(5), step: fc.constantFrom('switch', 'switch', 'rename', 'delete') });
 
-for (const [rank, moves] of sampleLives(fc.array(move, { minLength: 36, maxLength: 36 }), 1).entries())
+for (const [rank, moves] of (
+  await sampleLives(fc.array(move, { minLength: 36, maxLength: 36 }), 1)
+).entries())
   onPeople(
     `a visitor meets no dead link after random publishing, renaming and withdrawing, life ${rank + 1}`,
     async (world) => {

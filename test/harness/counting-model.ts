@@ -1,5 +1,5 @@
 // Who counts in a territory, written again without Totem's code, and random organisations to try it on.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export const perimeterCode = '200040715';
 export const townsInside = ['Grenoble', 'Meylan', 'Eybens'];

@@ -1,5 +1,5 @@
 // Random documents of the editor, heavy with the signs that Markdown reads.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Node } from 'prosemirror-model';
 import { EditorState } from 'prosemirror-state';
 import { CellSelection, mergeCells, TableMap } from 'prosemirror-tables';

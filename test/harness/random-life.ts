@@ -1,6 +1,6 @@
 // A record's life as random moves and waits, made only through forms that people reach by links from their workspace.
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { runSql } from './association-board.ts';
 import { seedsToPlay } from './seeds.ts';
 import type { Answers } from './seen-form.ts';
@@ -34,9 +34,10 @@ export const turns = (most: number): fc.Arbitrary<Turn[]> =>
   });
 
 /** `usual` lives for each seed. `TOTEM_TEST_LIVES` asks for more. */
-export function sampleLives<T>(life: fc.Arbitrary<T>, usual: number): T[] {
+export async function sampleLives<T>(life: fc.Arbitrary<T>, usual: number): Promise<T[]> {
   const numRuns = Number(process.env['TOTEM_TEST_LIVES'] ?? usual);
-  return seedsToPlay(55).flatMap((seed) => fc.sample(fc.noBias(life), { numRuns, seed }));
+  const samples = seedsToPlay(55).map((seed) => fc.sample(fc.noBias(life), { numRuns, seed }));
+  return (await Promise.all(samples)).flat();
 }
 
 /** The values that a form offers for a choice, without the blank one. */
@@ -75,7 +76,7 @@ export class Life {
   /** Makes one of these moves at random, if any is offered. It may be refused. */
   async tryOneOf(moves: readonly Move[], seed: number): Promise<void> {
     const all = fc.shuffledSubarray([...moves], { minLength: moves.length });
-    for (const move of fc.sample(all, { numRuns: 1, seed })[0] ?? []) {
+    for (const move of (await fc.sample(all, { numRuns: 1, seed }))[0] ?? []) {
       const way = await this.#find(move);
       if (way) return void (await this.#make(move, way));
     }

@@ -1,5 +1,5 @@
 // A random sitting of one voted item, as plain data: late arrivals, departures, proxies and withdrawals.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { deliberationOf } from '#council/deliberations/queries.ts';
 import { firstVersion } from '#council/deliberations/store.actions.ts';
 import type { BallotMode } from '#council/law/ballot-mode.rules.ts';

@@ -1,6 +1,6 @@
 // Territories that are renamed, merged or split, or that move to a site, imported in any order, against totals worked out here.
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { importPath } from '#network/spreadsheet/import.page.ts';
 import { allowLoopback, company, order, SimulatedTerritory, startSite } from '../harness/network-site.ts';
 import { agreedJobs, importAnswering, programmeIn, valuesOf } from '../harness/office-past.ts';
@@ -79,7 +79,7 @@ async function importFile(office: Visitor, { rows }, rank: number): Promise<void
     await importAnswering(office, importPath, ['Territoire;Année;Emplois', ...declared]);
 }
 
-for (const [number, sample] of sampleLives(history, 2).entries())
+for (const [number, sample] of (await sampleLives(history, 2)).entries())
   onEmpty(`random history ${number + 1}: each area counts once a year, on both pages`, async (world) => {
     allowLoopback(world);
     const office = await (await ownProgramme(world)).person('Bruno', ['programme_office', 'office']);

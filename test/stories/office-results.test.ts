@@ -1,7 +1,7 @@
 // An office with imported labels, spreadsheets, a hosted territory and one on its own site, over two New Years, against a separate model.
 
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { yearWords } from '#network/members/years.messages.ts';
 import { yearsToPublishAgain } from '#network/members/years.queries.ts';
 import { yearsPath } from '#network/members/years.rules.ts';
@@ -207,7 +207,7 @@ async function openNetwork(world, home, sample) {
   return { territories, signIn };
 }
 
-for (const [number, sample] of sampleLives(life, 1).entries())
+for (const [number, sample] of (await sampleLives(life, 1)).entries())
   onEmpty(`random office ${number + 1}: rows add up, both sites agree, and past years stay`, (world) =>
     withOtherSite(world, async (home) => {
       const { territories, signIn } = await openNetwork(world, home, structuredClone(sample));
@@ -261,7 +261,7 @@ for (const [number, sample] of sampleLives(life, 1).entries())
     }),
   );
 
-for (const [number, organisations] of sampleLives(someOrganisations(16), 1).entries())
+for (const [number, organisations] of (await sampleLives(someOrganisations(16), 1)).entries())
   onPeople(
     `random directory ${number + 1}: the summary, the network and the review give the model's figures`,
     async (world) => {

@@ -1,6 +1,6 @@
 // Draws each change to a person through each of its paths, in random order. The result must not depend on the path.
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { mailStatusesOf } from '#people/public.ts';
 import { saveForm } from '../harness/actor-steps.ts';
 import { apiAs } from '../harness/api-client.ts';
@@ -16,8 +16,8 @@ import { changes, entries, imports, type Office, type Person } from './people/pa
 const seed = Number(process.env['TOTEM_TEST_SEED'] ?? 1);
 const questionsPath = '/territoire/adresses-a-verifier';
 
-function shuffled<Item>(items: Item[]): Item[] {
-  return fc.sample(fc.shuffledSubarray(items, { minLength: items.length }), { seed, numRuns: 1 })[0];
+async function shuffled<Item>(items: Item[]): Promise<Item[]> {
+  return (await fc.sample(fc.shuffledSubarray(items, { minLength: items.length }), { seed, numRuns: 1 }))[0];
 }
 
 function inventedPerson(rank: number): Person {
@@ -121,10 +121,10 @@ onPeople(`a correction loses nothing, and a successor inherits nothing (seed ${s
   let person = maud;
   await office.api.done('POST', '/contacts', { actorId: office.company.id, ...person });
   let registration = await giveHistory(office, person);
-  const turns = shuffled(
+  const turns = await shuffled(
     Object.keys(changes).flatMap((path) => [true, false].map((isSame) => ({ path, isSame }))),
   );
-  const coins = fc.sample(fc.tuple(fc.boolean(), fc.boolean()), { seed, numRuns: turns.length });
+  const coins = await fc.sample(fc.tuple(fc.boolean(), fc.boolean()), { seed, numRuns: turns.length });
   const problems: string[] = [];
   for (const [rank, { path, isSame }] of turns.entries()) {
     waitAMinute(world);
@@ -170,7 +170,7 @@ onPeople(`an erased person stays out of imports and mailings (seed ${seed})`, as
   const lists = ['register.contact', 'register.membership', 'events.registration', 'register.subscriber'];
   const rowsWith = async (where: Partial<Person>): Promise<number> =>
     (await Promise.all(lists.map((table) => storedRows(world, table, where)))).flat().length;
-  for (const [rank, [path, add]] of shuffled(Object.entries({ ...imports, ...entries })).entries()) {
+  for (const [rank, [path, add]] of (await shuffled(Object.entries({ ...imports, ...entries }))).entries()) {
     waitAMinute(world);
     const person = inventedPerson(rank);
     await (imports[path] ?? entries['API, contact'])(office, person);

@@ -1,7 +1,7 @@
 // Every page and file that gives a territory's companies, jobs or funds gives the number of a separate model.
 import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { saveForm } from '../harness/actor-steps.ts';
 import {
   anyChoice,
@@ -174,7 +174,7 @@ const change = fc.record({
 });
 const life = fc.tuple(someOrganisations(size), fc.array(change, { minLength: size, maxLength: size }));
 
-for (const [rank, [sample, changes]] of sampleLives(life, 2).entries())
+for (const [rank, [sample, changes]] of (await sampleLives(life, 2)).entries())
   story(`random territory ${rank + 1} has the model's figures everywhere`, async (world) => {
     const organisations = [...structuredClone(sample), ...listedTwice()];
     const territory = await openTerritory(world, organisations);

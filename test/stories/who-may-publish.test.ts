@@ -1,6 +1,6 @@
 // The team and two companies act in random order. After each move, every reader must find what a separate model allows, and no more.
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { mailAllContacts } from '../harness/person-steps.ts';
 import { twoCompanies, waitAMinute } from '../harness/publishing-steps.ts';
 import { seedsToPlay } from '../harness/seeds.ts';
@@ -21,7 +21,7 @@ const opening: readonly MoveName[] = [
 const allMoves: Record<string, Move> = { ...moves, ...peopleMoves };
 
 async function live(world: World, seed: number, among: Record<string, Move>): Promise<void> {
-  const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: movesPerLife * 10 });
+  const numbers = await fc.sample(fc.noBias(fc.nat()), { seed, numRuns: movesPerLife * 10 });
   const draw = <Choice>(choices: readonly Choice[]): Choice => choices[(numbers.pop() ?? 0) % choices.length];
   const model = new Model();
   const life: Life = {

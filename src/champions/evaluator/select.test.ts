@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { answerTo, type CompanyAnswer } from './answer.rules.ts';
 import { compareDecimals, distanceBetween, quotient } from './decimal.rules.ts';
 import { readDocument } from './document.rules.ts';
@@ -178,14 +178,14 @@ const someCompanies = fc.array(fc.record({ x: maybe, y: maybe, z: maybe }), { ma
 const texts = (one: object): object =>
   Object.fromEntries(Object.entries(one).map(([key, value]) => [key, value?.toString() ?? null]));
 
-test('the evaluator agrees with a naive reading of the contract', () => {
+test('the evaluator agrees with a naive reading of the contract', async () => {
   const atLeast = fc.record({ fact, value: small });
   const track = fc.record({
     requires: atLeast,
     ranking: fc.option(fc.record({ rankBy: fact, places: small })),
   });
   const condition = (one: { fact: string; value: number }): object => is(one.fact, '>=', String(one.value));
-  fc.assert(
+  await fc.assert(
     fc.property(
       atLeast,
       fc.array(track, { maxLength: 3 }),
@@ -225,8 +225,8 @@ test('the evaluator agrees with a naive reading of the contract', () => {
   );
 });
 
-test('with a regional minimum, the places are never exceeded and the order of the companies changes nothing', () => {
-  fc.assert(
+test('with a regional minimum, the places are never exceeded and the order of the companies changes nothing', async () => {
+  await fc.assert(
     fc.property(someCompanies, small, small, (all, places, minimumPerGroup) => {
       const tracks = [{ ...ranked, places, minimumPerGroup, tieBreak: [{ fact: 'y' }] }];
       const companies = all.map((one, id) => ({

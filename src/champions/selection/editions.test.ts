@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { formContent } from '#kit/fields/field-form.ts';
 import { readValues } from '#kit/fields/submitted.ts';
 import { asTexts } from '#kit/forms/form-spec.ts';
@@ -309,7 +309,7 @@ test('CHP-14 a what-if gives entrants, leavers and unchanged', async () => {
   );
 });
 
-test('a what-if on the contenders alone admits the same companies as on all', () => {
+test('a what-if on the contenders alone admits the same companies as on all', async () => {
   let admitted = 0;
   for (const rules of editions) {
     const value = fc.option(fc.constantFrom('0', '1', '50', '9000000000'), { freq: 6 });
@@ -328,9 +328,11 @@ test('a what-if on the contenders alone admits the same companies as on all', ()
         ...(ranking && { ranking: { ...ranking, places: 5 } }),
       })),
     };
-    const companies = fc
-      .sample(measures, { seed: 17, numRuns: 2000 })
-      .map((one, id) => ({ id: String(id), region: String(id % 3), measures: one }));
+    const companies = (await fc.sample(measures, { seed: 17, numRuns: 2000 })).map((one, id) => ({
+      id: String(id),
+      region: String(id % 3),
+      measures: one,
+    }));
     const before = runSelection(rules, companies);
     const expected = admissionsOf(runSelection(other, companies));
     assert.deepEqual(admissionsOf(runAgain(before, contendersOf(before), other)), expected, rules.id);

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { runSql } from '../../../test/harness/association-board.ts';
 import { clerkCouncil } from '../../../test/harness/clerk-council.ts';
 import { accepted } from '../../../test/harness/own-council.ts';
@@ -31,7 +31,7 @@ onPeople('after random steps, the buttons of the clerk’s desk alone close the 
   const people = { clerk, president: await signIn(world, 'membre-1@exemple.invalid') };
   await accepted(clerk, `${base}/presences`, { arrived: 'all' });
   for (const path of ['ouverture', 'points/1/ouverture']) await accepted(clerk, `${base}/${path}`);
-  const walks = fc.sample(fc.shuffledSubarray([...moves], { minLength: 7 }), { numRuns: 6, seed: 26 });
+  const walks = await fc.sample(fc.shuffledSubarray([...moves], { minLength: 7 }), { numRuns: 6, seed: 26 });
   // A paper count needs its request first, which a shuffle seldom gives.
   walks.push([...moves.slice(-2), ...moves.slice(0, -2)]);
   let paperCounts = 0;

@@ -2,7 +2,7 @@
 // the exports.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { PdfBlock, PdfFact } from '#kit/pdf/pdf-document.ts';
 import { actOf, type RandomSitting, randomSittings } from '../../../test/harness/random-sitting.ts';
 import { headerBlock } from '../deliberations/figures.rules.ts';
@@ -93,7 +93,7 @@ function checkNames({ record, item }: RandomSitting): void {
   );
 }
 
-test('page, minutes, extract and exports give the same counts, and the names add up to them', () => {
+test('page, minutes, extract and exports give the same counts, and the names add up to them', async () => {
   const seen = { voidProxies: 0, left: 0, withdrawn: 0 };
   const property = fc.property(randomSittings, (played) => {
     checkFigures(played);
@@ -101,7 +101,7 @@ test('page, minutes, extract and exports give the same counts, and the names add
     const { count } = extractDetails(played.record, played.item).item;
     for (const key of ['voidProxies', 'left', 'withdrawn'] as const) seen[key] += count?.[key].length ?? 0;
   });
-  fc.assert(property, { numRuns: 150, seed: 1 });
+  await fc.assert(property, { numRuns: 150, seed: 1 });
   assert.ok(
     Object.values(seen).every((times) => times > 0),
     JSON.stringify(seen),

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { clerkCouncil } from '../../../test/harness/clerk-council.ts';
@@ -131,7 +131,7 @@ async function play(world: World, life: Life, names: readonly MoveName[]): Promi
     await life.goOn([movesOn(await latestSitting(world, life), civilDay(world.ctx.now()))[name]]);
 }
 
-for (const [index, { president, kinds, start, turns }] of sampleLives(lives, 3).entries())
+for (const [index, { president, kinds, start, turns }] of (await sampleLives(lives, 3)).entries())
   onPeople(`a sitting can always go on, and reaches its end: life ${index + 1}`, async (world) => {
     const { clerk } = await clerkCouncil(world, {
       members: 3,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { actOf, randomSittings } from '../../../test/harness/random-sitting.ts';
 import { at, itemOf, recordOf, seatId, voteOf } from '../../../test/harness/sitting-record.ts';
 import type { ItemKind } from '../law/item-kind.rules.ts';
@@ -8,8 +8,8 @@ import { extractDetails } from './extract.rules.ts';
 import { extractContent } from './register.component.ts';
 import { registerWords } from './register.messages.ts';
 
-test('the appeal notice follows the kind of item', () => {
-  const [played] = fc.sample(randomSittings, { numRuns: 1, seed: 1 });
+test('the appeal notice follows the kind of item', async () => {
+  const [played] = await fc.sample(randomSittings, { numRuns: 1, seed: 1 });
   assert.ok(played);
   const act = { ...actOf(played), outcome: 'appointed' } as const;
   const appeal = (kind: ItemKind) =>

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { ballotStates } from '../law/ballot-state.rules.ts';
 import { commonRules } from '../law/profiles.rules.ts';
@@ -163,7 +163,7 @@ function clerkCloses(start: SittingNow): boolean {
   return sitting.state === 'closed';
 }
 
-test('from every state of a random walk, the clerk alone can close the sitting', () => {
+test('from every state of a random walk, the clerk alone can close the sitting', async () => {
   const taken = new Set<string>();
   const start = fc.tuple(
     fc.constantFrom('first', 'first', 'second', 'urgent'),
@@ -189,7 +189,7 @@ test('from every state of a random walk, the clerk alone can close the sitting',
       if (sitting.state === 'closed') return;
     }
   });
-  fc.assert(property, { numRuns: 400, seed: 26 });
+  await fc.assert(property, { numRuns: 400, seed: 26 });
   for (const event of [
     'suspend',
     'close_vote',

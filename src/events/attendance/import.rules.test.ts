@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { exportList } from '#kit/lists/export.ts';
 import { ActorIndex, askWhichName } from '#register/public.ts';
 import { listFixture, type TriedFile, tryFile } from '../../../test/harness/import-file.ts';
@@ -209,7 +209,7 @@ test('importing the list’s own export changes nothing, in either language and 
     state: among<Registration['state']>('registered', 'waiting', 'cancelled'),
     attended: fc.boolean(),
   });
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(registration, { minLength: 1, maxLength: 6 }),
     among('fr', 'en'),
     among('csv' as const, 'xlsx' as const),

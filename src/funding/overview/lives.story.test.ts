@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { addDays } from '#kit/dates/calendar.ts';
 import { smallPdf } from '../../../test/browser/walk.ts';
 import { events } from '../../../test/harness/funding-steps.ts';
@@ -107,7 +107,7 @@ function isFinal(award: Application): boolean {
   return ['closed', 'cancelled', 'refused', 'withdrawn'].includes(stateOf(award));
 }
 
-for (const [index, { instrument, until, turns, goesSilent }] of sampleLives(lives, 3).entries())
+for (const [index, { instrument, until, turns, goesSilent }] of (await sampleLives(lives, 3)).entries())
   onPeople(`an award can always go on, and reaches its end: life ${index + 1}`, async (world) => {
     const stage = new Stage({ ...world.ctx, author: { kind: 'system', id: 'example', mandateId: null } });
     await rehearseCalls(stage);

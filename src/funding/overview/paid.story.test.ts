@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { decimalEuros, formatAmount, sumCents } from '#kit/base/money.ts';
 import { formatShortDate } from '#kit/dates/partial-date.ts';
 import { worded } from '#kit/http/objection.ts';
@@ -177,7 +177,7 @@ onPeople('every amount and day shown as paid is a stored payment, or a sum of th
   const stage = new Stage({ ...world.ctx, author: { kind: 'system', id: 'example', mandateId: null } });
   await rehearseCalls(stage);
   let paymentCount = 0;
-  for (const [rank, history] of sampleLives(histories, 3).entries()) {
+  for (const [rank, history] of (await sampleLives(histories, 3)).entries()) {
     const project = {
       key: `paid-${rank}`,
       by: 1,

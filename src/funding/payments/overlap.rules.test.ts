@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { markRepeats, statementsAfterGap } from './overlap.rules.ts';
 
 /** Day of April, cents, then the bank's reference and the end-to-end id. */
@@ -68,7 +68,7 @@ test('a statement is missing only when no earlier one leads to the opening balan
   assert.equal(gaps([100, 2, [2, -10]], [100, 3, [3, -1]]), '1');
 });
 
-test('statements of any whole days of an account, in any order, count each movement once', () => {
+test('statements of any whole days of an account, in any order, count each movement once', async () => {
   const history = fc.array(fc.tuple(fc.integer({ min: 1, max: 6 }), fc.constantFrom(-10, 10, -20)), {
     maxLength: 14,
   });
@@ -87,5 +87,5 @@ test('statements of any whole days of an account, in any order, count each movem
       covered.map((one) => one.join(' ')).sort(),
     );
   });
-  fc.assert(property, { seed: 402, numRuns: 500 });
+  await fc.assert(property, { seed: 402, numRuns: 500 });
 });

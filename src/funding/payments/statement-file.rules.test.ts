@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { fieldRefusals } from '#kit/forms/messages.ts';
 import { bankCase, camt053, cfonb120 } from '../../../test/harness/bank-statement.ts';
 import { packedZip } from '../../../test/harness/workbook.ts';
@@ -166,7 +166,7 @@ const seed = 20_251_224;
 
 test('any amounts read back the same from camt.053, CFONB 120 and a zip', async () => {
   const amount = fc.bigInt({ min: -(10n ** 12n), max: 10n ** 12n });
-  const property = fc.asyncProperty(amount, fc.array(amount, { maxLength: 6 }), async (opening, amounts) => {
+  const property = fc.property(amount, fc.array(amount, { maxLength: 6 }), async (opening, amounts) => {
     const given = {
       iban: 'FR7600000000000000000001067',
       day,
@@ -214,7 +214,7 @@ test('a mutated file gives balanced statements or a refusal that has a message',
   const edit = fc.tuple(fc.noBias(fc.nat(5000)), fc.constantFrom(0, 1, 1, 1, 2, 122, 5000), inserted);
   const outcomes = new Set<string>();
   const edits = fc.array(edit, { minLength: 1, maxLength: 3 });
-  const property = fc.asyncProperty(fc.constantFrom(...samples), edits, async (sample, changes) => {
+  const property = fc.property(fc.constantFrom(...samples), edits, async (sample, changes) => {
     let bytes = sample;
     for (const [position, removed, added] of changes) {
       const at = position % (bytes.length + 1);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { dateOrderOf, parseDate } from '../dates/parse-date.ts';
 import { isPartialDate } from '../dates/partial-date.ts';
 import { parseBoolean } from './boolean.ts';
@@ -143,8 +143,8 @@ test('the order of day and month is that of the whole column', () => {
 
 const runs = { seed: 20_261_225, numRuns: 1000 };
 
-test('an amount reads back from how either language shows it', () => {
-  fc.assert(
+test('an amount reads back from how either language shows it', async () => {
+  await fc.assert(
     fc.property(fc.bigInt(100_000_000n, 10n ** 14n), fc.constantFrom('fr', 'en'), (cents, lang) => {
       assert.equal(answer(readAmount(formatAmount(cents, lang))), cents);
     }),
@@ -152,7 +152,7 @@ test('an amount reads back from how either language shows it', () => {
   );
 });
 
-test('a mutated value gives a valid result or a refusal', () => {
+test('a mutated value gives a valid result or a refusal', async () => {
   const samples = [
     '1 234,50 €',
     '4 mars 2012',
@@ -188,5 +188,5 @@ test('a mutated value gives a valid result or a refusal', () => {
       assert.ok([0, 3, 6, 9, null].includes(unitPower(text)));
     },
   );
-  fc.assert(property, runs);
+  await fc.assert(property, runs);
 });

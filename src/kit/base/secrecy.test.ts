@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { countsOf, releaseCounts, releaseSum, sumOf } from './secrecy.ts';
 
 const secrets = <T>(values: readonly T[]) => values.map((value, rank) => ({ actorId: `c${rank}`, value }));
@@ -15,8 +15,8 @@ test('three companies are needed, and 85 % is the most that one may hold', () =>
     assert.equal(verdict(...values), 'unsafe', String(values));
 });
 
-test('a reader who subtracts the public values from a total isolates no company', () => {
-  fc.assert(
+test('a reader who subtracts the public values from a total isolates no company', async () => {
+  await fc.assert(
     fc.property(companies, (all) => {
       const hidden = all.filter((one) => one.confidential).map((one) => one.value);
       const open = all.filter((one) => !one.confidential);
@@ -29,9 +29,9 @@ test('a reader who subtracts the public values from a total isolates no company'
   );
 });
 
-test('a reader who subtracts one edition from another learns nothing', () => {
+test('a reader who subtracts one edition from another learns nothing', async () => {
   const edit = fc.record({ rank: fc.nat(6), value: fc.option(amount) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(amount, { minLength: 3, maxLength: 6 }), fc.array(edit), (start, edits) => {
       const held = new Map(start.entries());
       const remainders = new Set<string>();
@@ -52,10 +52,10 @@ test('a reader who subtracts one edition from another learns nothing', () => {
   assert.equal(releaseSum(secrets([3n, 4n, 5n, 6n]), first.fingerprint).verdict, 'changed');
 });
 
-test('no cell of a breakdown, nor the total less a cell, holds one or two confidential answers, or nearly all', () => {
+test('no cell of a breakdown, nor the total less a cell, holds one or two confidential answers, or nearly all', async () => {
   const codes = ['a', 'b', 'c'];
   const answer = fc.oneof(fc.constantFrom(['a'], ['b']), fc.subarray(codes, { minLength: 1 }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(answer, { maxLength: 30, size: 'max' }), fc.array(answer), (hidden, open) => {
       if (releaseCounts(secrets(hidden), codes).verdict !== 'included') return;
       const known = countsOf(secrets(open), codes);

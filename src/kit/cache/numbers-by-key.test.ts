@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { NumbersByKey } from './numbers-by-key.ts';
 
-test('after any additions, removals and renumberings, each key has the numbers that a Map would', () => {
+test('after any additions, removals and renumberings, each key has the numbers that a Map would', async () => {
   const keys = ['', 'é', '\0', ...Array.from({ length: 30 }, (_, at) => `key ${at}`)];
   const change = fc.record({
     act: fc.constantFrom('add', 'add', 'add', 'remove', 'remove', 'renumber'),
     key: fc.oneof(fc.constantFrom(...keys), fc.constant('key 1')),
     number: fc.integer({ min: -1, max: 3 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change, { minLength: 100, maxLength: 300 }), (changes) => {
       const [numbers, model] = [new NumbersByKey(), new Map(keys.map((key) => [key, [] as number[]]))];
       for (const { act, key, number } of changes) {

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { rowCounter } from './row-counter.ts';
 import { replaceRows } from './sorted-rows.ts';
 
 type Row = { id: number; place: number; keys: string[] };
 const compare = (a: Row, b: Row) => a.place - b.place || a.id - b.id;
 
-test('counts follow edits, moves and removals, and only the rows that differ are read', () => {
+test('counts follow edits, moves and removals, and only the rows that differ are read', async () => {
   const keys = fc.subarray(['a', 'b', 'c']);
   const edit = fc.record({ id: fc.nat(45), place: fc.nat(9), keys, isRemoved: fc.boolean() });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(edit, { maxLength: 12 }), (edits) => {
       let read = 0;
       const count = rowCounter<Row>(compare, (row) => {

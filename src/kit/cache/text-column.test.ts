@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { PackedTexts, TextColumn } from './text-column.ts';
 
 const text = fc.string({ unit: fc.constantFrom('a', 'b', 'é', '€', '😀', '\n'), maxLength: 6 });
 
-test('a column gives back the last text of each row, and positions keep their texts', () => {
+test('a column gives back the last text of each row, and positions keep their texts', async () => {
   const cells = fc.array(fc.tuple(fc.nat(300), text), { size: 'medium' });
-  fc.assert(
+  await fc.assert(
     fc.property(cells, cells, (filled, edited) => {
       const column = new TextColumn();
       for (const [row, one] of filled) column.set(row, one);
@@ -31,9 +31,9 @@ test('only edits that change a text count towards making a column again', () => 
   assert.equal(column.hasManyEdits, true);
 });
 
-test('a search finds the texts that contain a word, and no word across two texts', () => {
+test('a search finds the texts that contain a word, and no word across two texts', async () => {
   const word = text.filter((one) => one !== '').map((one) => [...one].slice(0, 2).join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(text), word, (all, sought) => {
       const texts = new PackedTexts();
       for (const one of all) texts.add(one);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { strFromU8, unzipSync } from 'fflate';
 import type { Node } from 'prosemirror-model';
 import sharp from 'sharp';
@@ -19,10 +19,10 @@ import { writeText } from './write-text.ts';
 
 const seed = Number(process.env['TOTEM_TEST_SEED'] ?? 1);
 const documents = [
-  ...fc.sample(largeDocument, { seed, numRuns: 2 }),
-  ...fc.sample(editorDocument, { seed, numRuns: 60 }),
+  ...(await fc.sample(largeDocument, { seed, numRuns: 2 })),
+  ...(await fc.sample(editorDocument, { seed, numRuns: 60 })),
 ];
-const typed = [...fc.sample(deepList, { seed, numRuns: 3 }), 'w000001 🚀 **w000002** ✅ 中文'].join(
+const typed = [...(await fc.sample(deepList, { seed, numRuns: 3 })), 'w000001 🚀 **w000002** ✅ 中文'].join(
   '\n\nw000003\n\n',
 );
 const dossier: Dossier = {

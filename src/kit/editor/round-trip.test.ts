@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Node } from 'prosemirror-model';
 import { EditorState } from 'prosemirror-state';
 import { editorDocument } from '../../../test/harness/editor-documents.ts';
@@ -45,7 +45,7 @@ function shape(node: Node): unknown[] {
   return [[head, isList(node) ? kept : kept.flat()]];
 }
 
-test('any document reads the same after saving, and the cleaner leaves its text alone', () => {
+test('any document reads the same after saving, and the cleaner leaves its text alone', async () => {
   const property = fc.property(editorDocument, (doc) => {
     const text = writeText(doc, 2);
     assert.equal(cleanPlainText(text, 2), text);
@@ -54,15 +54,15 @@ test('any document reads the same after saving, and the cleaner leaves its text 
     assert.deepEqual(shape(read), shape(doc));
     assert.deepEqual(shape(readText(writeText(read, 2), 2)), shape(doc));
   });
-  fc.assert(property, { seed, numRuns: 200, includeErrorInReport: true });
+  await fc.assert(property, { seed, numRuns: 200, includeErrorInReport: true });
 });
 
-test('any document becomes the text that replaces it', () => {
+test('any document becomes the text that replaces it', async () => {
   const property = fc.property(editorDocument, editorDocument, (doc, other) => {
     const tr = replaceText(EditorState.create({ doc }), writeText(other, 2), 2);
     assert.deepEqual(shape(tr.doc), shape(other));
   });
-  fc.assert(property, { seed, numRuns: 50, includeErrorInReport: true });
+  await fc.assert(property, { seed, numRuns: 50, includeErrorInReport: true });
 });
 
 test('blocks that were not edited keep their source', () => {

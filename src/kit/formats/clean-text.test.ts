@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cleanPlainText } from './clean-text.ts';
 import { markdownHtml } from './markdown.ts';
 
@@ -32,11 +32,11 @@ test('hidden breaks, hyphens and ligatures become ordinary ones', () => {
   assert.equal(cleanPlainText('8\v3\fSaint\u001eÉ e\ufb03cace', 2), '8\n3\nSaint-É efficace');
 });
 
-test('cleaning twice changes nothing more', () => {
+test('cleaning twice changes nothing more', async () => {
   const unit = fc.constantFrom(...'\n\n\n\t\t  \v•o-+*|"1A\uf0a7', '1.', '- 1', '+ 2', '\r\n');
   const property = fc.property(fc.string({ unit, size: 'medium' }), fc.constantFrom(1, 2), (text, syntax) => {
     const once = cleanPlainText(text, syntax);
     assert.equal(cleanPlainText(once, syntax), once);
   });
-  fc.assert(property, { seed: 1, numRuns: 5000 });
+  await fc.assert(property, { seed: 1, numRuns: 5000 });
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parse } from 'csv-parse/sync';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { csvLine, toCsv, unguarded } from './csv.ts';
 
 test('what a cell holds comes back: commas, quotes, line breaks of each kind; null is empty, not zero', () => {
@@ -18,9 +18,9 @@ test('what a cell holds comes back: commas, quotes, line breaks of each kind; nu
   ]);
 });
 
-test('a file written line by line has the same bytes', () => {
+test('a file written line by line has the same bytes', async () => {
   const text = fc.string({ unit: fc.constantFrom(...'a ,"\r\n\t=\';é#\\\ufeff') });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.oneof(text, fc.constant(null), fc.integer()), { minLength: 1 }), (row) =>
       assert.equal(csvLine(['x']) + csvLine(row), toCsv(['x'], [row])),
     ),

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { mergeByChoice, mergeTexts, withBothEdits } from './merge-texts.ts';
 
 test('edits to different paragraphs merge, whatever ends the lines, and edits to the same one do not', () => {
@@ -163,7 +163,7 @@ function written(all, writers) {
   return texts.join('\n\n');
 }
 
-test('random edits of rows, cells and items are all kept, each once, and only the same cell is disputed', () => {
+test('random edits of rows, cells and items are all kept, each once, and only the same cell is disputed', async () => {
   const property = fc.property(blocks, (all) => {
     const texts = { base: written(all, []), mine: written(all, ['mine']), theirs: written(all, ['theirs']) };
     const lines = all.flatMap((block) => block.lines);
@@ -183,10 +183,10 @@ test('random edits of rows, cells and items are all kept, each once, and only th
     ])
       assert.deepEqual(read(mergeByChoice(texts, () => writers[0])), read(written(all, writers)));
   });
-  fc.assert(property, { seed, numRuns: 500, includeErrorInReport: true });
+  await fc.assert(property, { seed, numRuns: 500, includeErrorInReport: true });
 });
 
-test('whatever two writers do, keeping both versions loses no new word', () => {
+test('whatever two writers do, keeping both versions loses no new word', async () => {
   const word = fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f');
   const shape = fc.constantFrom(
     '#',
@@ -221,5 +221,5 @@ test('whatever two writers do, keeping both versions loses no new word', () => {
     for (const added of `${texts.mine} ${texts.theirs}`.match(/(mine|theirs)\d/g) ?? [])
       assert.ok(text.includes(added), added);
   });
-  fc.assert(property, { seed, numRuns: 1000, includeErrorInReport: true });
+  await fc.assert(property, { seed, numRuns: 1000, includeErrorInReport: true });
 });

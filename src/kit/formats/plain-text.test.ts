@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { markdownHtml } from './markdown.ts';
 import { markdownTree } from './markdown-tree.ts';
 import { asMarkdown, withoutLiteralMarks } from './plain-text.ts';
@@ -36,8 +36,8 @@ function linesOf(text: string): string[] {
     .filter(Boolean);
 }
 
-test('any plain text reads line for line as it was typed, and only gains marks', () => {
-  fc.assert(
+test('any plain text reads line for line as it was typed, and only gains marks', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.constantFrom(...pieces), { maxLength: 14 }), (parts) => {
       const typed = parts.join('');
       const markdown = asMarkdown(typed, 'plain');

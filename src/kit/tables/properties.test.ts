@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { parse } from 'csv-parse/sync';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { caseBytes } from '../../../test/harness/cases.ts';
 import { odsOf, odsTable, textOf } from '../../../test/harness/table-forms.ts';
 import { packedZip, workbookOf } from '../../../test/harness/workbook.ts';
@@ -103,7 +103,7 @@ for (const [encodings, words] of [
   ],
 ] as const)
   test(`a table saved as text in ${encodings.join(', ')} reads back the same`, async () => {
-    const property = fc.asyncProperty(
+    const property = fc.property(
       tableOf(words),
       above,
       below,
@@ -118,7 +118,7 @@ for (const [encodings, words] of [
   });
 
 test('a table saved as XLSX or ODS reads back the same', async () => {
-  const property = fc.asyncProperty(
+  const property = fc.property(
     tableOf([...french, ...awkward, '🚀']),
     above,
     below,
@@ -178,7 +178,7 @@ for (const name of [
   test(`mutated bytes of ${name} give a table or a named refusal`, async () => {
     const bytes = caseBytes(name);
     await fc.assert(
-      fc.asyncProperty(edits, (changes) => readsOrRefuses(mutated(bytes, changes))),
+      fc.property(edits, (changes) => readsOrRefuses(mutated(bytes, changes))),
       { seed, numRuns: 200 },
     );
   });
@@ -188,7 +188,7 @@ for (const name of ['hyperlinks.xlsx', 'merged-commune.xlsx', 'list.ods'])
     const archive = await openZip(caseBytes(`actors/${name}`), { bytes: 1e6 });
     const parts: Record<string, Buffer> = {};
     for (const part of archive.names) for await (const piece of archive.read(part)) parts[part] = piece;
-    const property = fc.asyncProperty(fc.constantFrom(...archive.names), edits, (part, changes) =>
+    const property = fc.property(fc.constantFrom(...archive.names), edits, (part, changes) =>
       readsOrRefuses(packedZip({ ...parts, [part]: mutated(parts[part] ?? Buffer.of(), changes) })),
     );
     await fc.assert(property, { seed, numRuns: 150 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { paragraph, row, table, wordFile } from '../../../test/harness/word-files.ts';
 import type { WordRefusal } from './messages.ts';
@@ -55,10 +55,10 @@ test('other prefixes, the strict namespace, UTF-16 and indentation read the same
   for (const form of forms) assert.deepEqual(readWord(withMain(form)), readWord(sample));
 });
 
-test('a file with one wrong byte is refused, or reads the same', () => {
+test('a file with one wrong byte is refused, or reads the same', async () => {
   const seed = Number(process.env['TOTEM_TEST_SEED'] ?? 1);
   const faults = fc.tuple(fc.nat(sample.length - 1), fc.nat(255));
-  for (const [at, byte] of fc.sample(faults, { seed, numRuns: 300 })) {
+  for (const [at, byte] of await fc.sample(faults, { seed, numRuns: 300 })) {
     const reading = readWord(sample.with(at, byte));
     if ('document' in reading) assert.deepEqual(reading, readWord(sample));
   }

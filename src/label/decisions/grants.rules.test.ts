@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { addDays } from '#kit/dates/calendar.ts';
 import type { CandidatureState, Step } from '../model/candidature-states.rules.ts';
 import { candidatureSteps, transition } from '../model/candidature-steps.rules.ts';
@@ -42,9 +42,9 @@ test('an expiry revokes only a period that would outlast it', () => {
   ]);
 });
 
-test('after any steps, on any later day, the last credential is in force exactly when the list has the label', () => {
+test('after any steps, on any later day, the last credential is in force exactly when the list has the label', async () => {
   const days = fc.constantFrom(0, 1, 30, 181, 182, 365, 547, 1096, 8000);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(), days, days), { maxLength: 12 }), days, (turns, later) => {
       const steps: (GrantStep & DatedStep)[] = [{ ...decided, to: 'labelled_trial' }];
       let [day, state, before]: [string, CandidatureState, CandidatureState] = [

@@ -1,6 +1,6 @@
 // LABEL_LIVES=100 plays more lives, and LABEL_LIVES_SEED others.
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { addDays } from '#kit/dates/calendar.ts';
 import {
   findingOn,
@@ -27,7 +27,7 @@ const turn = fc.oneof(
   { weight: 1, arbitrary: fc.constantFrom('last day', 'day after the end') },
   { weight: 2, arbitrary: fc.constantFrom('add a commitment', 'suspend') },
 );
-const lives = seedsToPlay(Number(process.env['LABEL_LIVES_SEED'] ?? 1)).flatMap((seed) =>
+const samples = seedsToPlay(Number(process.env['LABEL_LIVES_SEED'] ?? 1)).map((seed) =>
   fc.sample(
     fc.record({
       startsConfirmed: fc.boolean(),
@@ -38,6 +38,7 @@ const lives = seedsToPlay(Number(process.env['LABEL_LIVES_SEED'] ?? 1)).flatMap(
     { numRuns: Number(process.env['LABEL_LIVES'] ?? 5), seed },
   ),
 );
+const lives = (await Promise.all(samples)).flat();
 
 /** What takes the label towards its next decision: a form, or the day from which there is one. Null once it has ended. */
 async function nextMove(life: LabelLife, confirms: boolean): Promise<Move | string | null> {

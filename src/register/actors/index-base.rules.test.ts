@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { KnownActor } from './known-actor.rules.ts';
 import { ActorIndex } from './name-index.rules.ts';
 import { SiteBearers } from './site-bearers.rules.ts';
@@ -47,7 +47,7 @@ function answers(index: ActorIndex, rows: readonly Clues[]): unknown[] {
   });
 }
 
-test('an index over an edited base answers as a whole new one, and leaves the base unchanged', () => {
+test('an index over an edited base answers as a whole new one, and leaves the base unchanged', async () => {
   const some = (maxLength: number): fc.Arbitrary<Clues[]> => fc.array(clues, { maxLength, size: 'max' });
   const property = fc.property(fc.oneof(some(12), some(200)), some(12), some(12), (stored, edits, rows) => {
     const actors = new Map<string, KnownActor>();
@@ -70,5 +70,5 @@ test('an index over an edited base answers as a whole new one, and leaves the ba
     assert.deepEqual(layered.slugs(), whole.slugs());
     assert.deepEqual([...shared], before);
   });
-  fc.assert(property, { seed: 7, numRuns: 40 });
+  await fc.assert(property, { seed: 7, numRuns: 40 });
 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { communeName, epciOf, perimeterOf } from '../places/epci.rules.ts';
 import { communePoint } from '../places/gazetteer.rules.ts';
 import { kilometresBetween } from '../places/geometry.rules.ts';
@@ -75,13 +75,13 @@ test('each map names its communes, without overlap, with a true scale and a loca
   }
 });
 
-test('discs never overlap, and count every actor once', () => {
+test('discs never overlap, and count every actor once', async () => {
   const place = fc.record({
     x: fc.integer({ min: 0, max: 200 }),
     y: fc.integer({ min: 0, max: 200 }),
     count: fc.integer({ min: 1, max: 5000 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(place, { maxLength: 60, size: 'max' }), (places) => {
       const counts = places.map((one, rank) => ({ ...one, code: String(rank), name: '' }));
       const discs = placeDiscs(counts, { growth: 16, shift: 21 });

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { shippedField } from './describe.rules.ts';
 import { comparable, readVersion, rowVersion } from './version.rules.ts';
 
-test('a version recognises its cells, whatever their spaces and accents', () => {
+test('a version recognises its cells, whatever their spaces and accents', async () => {
   const fields = [shippedField('name'), shippedField('other_names')];
   const text = fc.string({ unit: fc.constantFrom(...'ae  é’«東\n\u00a0\u0301'), maxLength: 5 });
   const property = fc.property(text, fc.array(text, { maxLength: 2 }), (name, others) => {
@@ -13,5 +13,5 @@ test('a version recognises its cells, whatever their spaces and accents', () => 
     assert.equal(comparable(name), name.normalize('NFC').replace(/\s+/g, ' ').trim());
     assert.ok(version?.held('name', name) && version.held('other_names', others));
   });
-  fc.assert(property, { seed: 7, numRuns: 300 });
+  await fc.assert(property, { seed: 7, numRuns: 300 });
 });

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { toCsv } from '#kit/formats/csv.ts';
 import { canCheck } from '../../../test/current-test.ts';
 import { checkColumns, confirmImport, sendOwnFile } from '../../../test/harness/import-steps.ts';
@@ -102,9 +102,11 @@ onPeople('an export comes back without a change, also once LibreOffice has saved
   const lead = await world.enter('mandate/territory-lead');
   const row = fc.tuple(...columns.map(([, , values]) => fc.option(values, { nil: '' })));
   const texts = [...codes, ...awkward];
-  const rows = fc
-    .sample(row, { numRuns: 50, seed: 1 })
-    .map(([text = '', ...others], at) => [`Essai ${at}`, texts[at] ?? text, ...others]);
+  const rows = (await fc.sample(row, { numRuns: 50, seed: 1 })).map(([text = '', ...others], at) => [
+    `Essai ${at}`,
+    texts[at] ?? text,
+    ...others,
+  ]);
   const file = toCsv(['Nom', ...columns.map(([heading]) => heading)], rows, { raw: true });
   const fields = Object.fromEntries(columns.map(([, field], at) => [`c${at + 1}`, field]));
   await confirmImport(lead, await checkColumns(lead, await sendOwnFile(lead, file), fields));

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { exportList } from '#kit/lists/export.ts';
 import { caseBytes } from '../../../test/harness/cases.ts';
 import { listFixture, type TriedFile, tryFile } from '../../../test/harness/import-file.ts';
@@ -348,7 +348,7 @@ test('importing the list’s own export changes nothing, in either language and 
     duesCents: fc.option(fc.bigInt(0n, 100_000_000n)),
     paid: fc.boolean(),
   });
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(anyMember, { minLength: 1, maxLength: 6 }),
     among('fr', 'en'),
     among('csv' as const, 'xlsx' as const),

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { caseBytes } from '../../../test/harness/cases.ts';
 import { readContours } from './contours.rules.ts';
 
@@ -41,11 +41,11 @@ test('latitude before longitude is refused by name, overseas too', () => {
   }
 });
 
-test('a mutated file gives communes or named faults', () => {
+test('a mutated file gives communes or named faults', async () => {
   const text = textOf('clean');
   const piece = fc.constantFrom('', '[', ']', '[]', 'null', '1e999', '-', '"', ',', '0');
   const property = fc.property(fc.nat(text.length), fc.nat(6), piece, (at, cut, added) => {
     assert.match(read(text.slice(0, at) + added + text.slice(at + cut)).join(), /^[\dA-Z_,]+$/);
   });
-  fc.assert(property, { seed: 20_261_225, numRuns: 500 });
+  await fc.assert(property, { seed: 20_261_225, numRuns: 500 });
 });

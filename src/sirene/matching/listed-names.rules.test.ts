@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { foldName } from '../core/fold-name.rules.ts';
 import { matchName, matchReasons } from './match-name.rules.ts';
 import { frenchTerritories } from './territories.rules.ts';
@@ -130,8 +130,8 @@ const fragment = fc.oneof(
   ),
 );
 
-test('any text gets a decision, with a reason for each proposal', () => {
-  fc.assert(
+test('any text gets a decision, with a reason for each proposal', async () => {
+  await fc.assert(
     fc.property(fc.array(fragment, { maxLength: 40 }), (fragments) => {
       const matched = ask(fragments.join(''));
       assert.ok(matched.candidates.every(({ score }) => score >= 0 && score <= 1));
@@ -141,8 +141,8 @@ test('any text gets a decision, with a reason for each proposal', () => {
   );
 });
 
-test('plain names fold as any other, since stored search words depend on it', () => {
-  fc.assert(
+test('plain names fold as any other, since stored search words depend on it', async () => {
+  await fc.assert(
     fc.property(
       fc.string({ unit: fc.constantFrom(...'SsAaRLU7 ') }),
       (name) => foldName(name) === foldName(name.replaceAll(' ', '-')),

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import iconv from 'iconv-lite';
 import { isSiren } from '#kit/base/siren.ts';
 import { SheetFault } from '#kit/tables/sheet.ts';
@@ -102,7 +102,7 @@ test('a mutated file gives rows or a named refusal', async () => {
     minLength: 1,
     maxLength: 3,
   });
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.constantFrom(...Object.values(forms)),
     edits,
     fc.boolean(),

@@ -1,6 +1,6 @@
 // Random histories of dues. Whatever Totem prints is a stored payment or a sum of them, and one receipt at most attests each payment.
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { memberWords } from '#register/memberships/messages.ts';
@@ -221,7 +221,7 @@ async function check(life: Life): Promise<void> {
 }
 
 async function live(world: World, seed: number): Promise<void> {
-  const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 200 });
+  const numbers = await fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 200 });
   const pick = <Choice>(choices: readonly Choice[]): Choice => choices[(numbers.pop() ?? 0) % choices.length];
   const [api, team] = [await apiAs(world, 'territory-lead'), await world.enter('mandate/territory-lead')];
   const companies: Company[] = [];

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { waitAMinute } from '../../harness/publishing-steps.ts';
 import { seedsToPlay } from '../../harness/seeds.ts';
 import { onPeople, type World } from '../../harness/world.ts';
@@ -44,7 +44,7 @@ testAmongStories('every writer of memberships has a move, or names the test that
 });
 
 async function live(world: World, seed: number): Promise<void> {
-  const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 100 });
+  const numbers = await fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 100 });
   const draw = <Choice>(choices: readonly Choice[]): Choice => choices[(numbers.pop() ?? 0) % choices.length];
   const [history, problems]: string[][] = [[], []];
   const pick = <Choice>(...choices: Choice[]): Choice => {

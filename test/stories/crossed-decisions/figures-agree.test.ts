@@ -1,7 +1,7 @@
 // After any correction, hiding or merge, a visitor reads the same figures in the profile, the totals and each export.
 import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { waitAMinute } from '../../harness/publishing-steps.ts';
 import { seedsToPlay } from '../../harness/seeds.ts';
 import { onPeople } from '../../harness/world.ts';
@@ -52,7 +52,7 @@ async function assertAgreement({ world, measure }: Life, history: string): Promi
 for (const firstSeed of seedsToPlay(1))
   for (let seed = firstSeed; seed < firstSeed + lives; seed += 1)
     onPeople(`the profile, the totals and each export agree (seed ${seed})`, async (world) => {
-      const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 100 });
+      const numbers = await fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 100 });
       const draw = <Choice>(...choices: Choice[]): Choice => choices[(numbers.pop() ?? 0) % choices.length];
       const life = await startLife(world, seed % 2 === 1 ? 'headcount' : 'turnover', draw);
       const history = [`TOTEM_TEST_SEED=${seed} TOTEM_TEST_LIVES=1`];

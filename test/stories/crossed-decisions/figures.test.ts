@@ -1,6 +1,6 @@
 // A figure is hidden, then any writer gives it another number, and is perhaps undone. A colleague and a namesake must be untouched.
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { waitAMinute } from '../../harness/publishing-steps.ts';
 import { seedsToPlay } from '../../harness/seeds.ts';
 import { onPeople, type World } from '../../harness/world.ts';
@@ -26,7 +26,7 @@ async function valuesOf(life: Life): Promise<string> {
 }
 
 async function live(world: World, seed: number): Promise<void> {
-  const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 100 });
+  const numbers = await fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 100 });
   const draw = <Choice>(...choices: Choice[]): Choice => choices[(numbers.pop() ?? 0) % choices.length];
   const life = await startLife(world, measures[seed % measures.length], draw);
   const history = [`TOTEM_TEST_SEED=${seed} TOTEM_TEST_LIVES=1`, `a list gives a ${life.measure}`];

@@ -1,6 +1,6 @@
 // A decision about a contact, then a writer of letters or contacts, then perhaps the undo. A colleague and a namesake must lose nothing.
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { waitAMinute } from '../../harness/publishing-steps.ts';
 import { seedsToPlay } from '../../harness/seeds.ts';
 import { filedLetterNames } from '../../harness/signatory-steps.ts';
@@ -33,7 +33,7 @@ async function filingProblems({ team, dossier, filed, letters }: Life): Promise<
 }
 
 async function live(world: World, seed: number): Promise<void> {
-  const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 200 });
+  const numbers = await fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 200 });
   const draw = <Choice>(choices: readonly Choice[]): Choice => choices[(numbers.pop() ?? 0) % choices.length];
   const history = ['a namesake signs'];
   const life = await startLife(world, (...choices) => {

@@ -1,6 +1,6 @@
 // Random lives of requests for a letter: the list, the counts, the reminders, the public page, the note and the dossier agree.
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { waitAMinute } from '../../harness/publishing-steps.ts';
 import { seedsToPlay } from '../../harness/seeds.ts';
 import { onPeople, type World } from '../../harness/world.ts';
@@ -25,7 +25,7 @@ testAmongStories('every writer of a request has a move, or a reason for none', (
 );
 
 async function live(world: World, seed: number): Promise<void> {
-  const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 200 });
+  const numbers = await fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 200 });
   const draw = <Choice>(choices: readonly Choice[]): Choice => choices[(numbers.pop() ?? 0) % choices.length];
   const history = [`TOTEM_TEST_SEED=${seed} TOTEM_TEST_LIVES=1`];
   const life = await startLife(world, (...choices) => {

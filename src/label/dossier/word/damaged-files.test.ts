@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { ok } from '#kit/base/result.ts';
 import { renderDocx } from '#kit/pdf/docx.ts';
@@ -95,7 +95,7 @@ test('a Word file that is damaged at random is read, or refused with a cause, wi
   const folder = mkdtempSync(join(tmpdir(), 'totem-test-'));
   const outcomes = new Set();
   try {
-    for (const [rank, [file, faults]] of fc.sample(cases, { seed, numRuns: 200 }).entries()) {
+    for (const [rank, [file, faults]] of (await fc.sample(cases, { seed, numRuns: 200 })).entries()) {
       const [bytes, path] = [damaged(pick(files, file), faults), join(folder, 'file.docx')];
       writeFileSync(path, bytes);
       const answer = await withWordUpload(path, async ({ blocks }) => {

@@ -1,7 +1,7 @@
 // Random dossiers go through the export, the reader and the preview's rules.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { sha256 } from '#kit/base/ids.ts';
 import { writeText } from '#kit/editor/write-text.ts';
 import { type Embed, embedSource, richParts } from '#kit/formats/rich-text.ts';
@@ -172,7 +172,7 @@ function editableWords(texts: readonly string[], xml: string): string[] {
 
 test('a dossier that is exported and imported again is unchanged, and one edit shows only that edit', async () => {
   let edited = 0;
-  for (const { lang, texts, edits } of fc.sample(dossier, { seed, numRuns })) {
+  for (const { lang, texts, edits } of await fc.sample(dossier, { seed, numRuns })) {
     const docx = await exported(texts, lang);
     const unchanged = imported(docx, texts);
     for (const [question, text] of Object.entries(unchanged))

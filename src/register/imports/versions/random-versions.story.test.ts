@@ -1,6 +1,6 @@
 // A list and then its edited version give what the edited version gives alone, and undoing gives the first again.
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { saveForm } from '../../../../test/harness/actor-steps.ts';
 import { nameOf, perimeterCode, townsInside } from '../../../../test/harness/counting-model.ts';
 import { applied, headline, previewed, undo } from '../../../../test/harness/list-versions.ts';
@@ -78,7 +78,7 @@ async function newTerritory(world: World): Promise<Visitor> {
   return lead;
 }
 
-for (const [number, { rows, order, isSameFileName }] of sampleLives(life, 1).entries())
+for (const [number, { rows, order, isSameFileName }] of (await sampleLives(life, 1)).entries())
   onEmpty(`random list ${number + 1}: its next version corrects it, and is undone`, (world) =>
     withOtherSite(world, async (alone) => {
       // The first two rows are added, the next two renamed, and the last one leaves.
