@@ -65,8 +65,9 @@ export function landscapeBands<Row extends LandscapeRow>(
   sectorName: (code: string) => Said | null,
 ): Band<Row>[] {
   const companies = rows.filter((row) => !isSupport(row.kind));
-  const byLayer = Map.groupBy(companies, (row) => row.layer ?? unknownValue);
-  const hasLayers = companies.some((row) => row.layer !== null);
+  // With fewer, most companies would be in the band of those that have none.
+  const hasLayers = 2 * companies.filter((row) => row.layer !== null).length >= companies.length;
+  const byLayer = Map.groupBy(companies, (row) => (hasLayers && row.layer) || unknownValue);
   const bands = layerOrder.flatMap((key): Band<Row>[] => {
     const held = byLayer.get(key);
     if (!held) return [];
