@@ -16,7 +16,7 @@ import { figurePermissions } from '../core/permissions.ts';
 import { noFacts } from '../figure-data/count-once.rules.ts';
 import type { FactContent } from '../figure-data/fact.rules.ts';
 import { allReports, type FactReport, type FactType, isYearly } from '../figure-data/fact.rules.ts';
-import { beyondTotalOf, totalOfSameYear } from '../figure-data/summary.rules.ts';
+import { beyondTotalOf, totalToCompare } from '../figure-data/summary.rules.ts';
 import { fullSource, type GivenFigureSource } from '../figures/forms.rules.ts';
 import { recordDecided } from '../publishing/choices.actions.ts';
 import { decideNew, hideOtherReports } from '../publishing/figures.actions.ts';
@@ -153,7 +153,7 @@ export async function enterFact(
   const read = readFact(draft.type, given, civilDay(at), typedIn(draft.lang));
   const faults = [...(read.ok ? [] : read.refusals), ...sourceFaults(source, civilDay(at))];
   if (!read.ok || faults.length > 0) return refuse(...faults);
-  const total = draft.inTotal === undefined ? null : totalOfSameYear(facts, read.value);
+  const total = draft.inTotal === undefined ? null : totalToCompare(facts, read.value);
   const beyondTotal = total && beyondTotalOf(draft.inTotal, total);
   if (total !== null && beyondTotal === null) return refuse({ field: 'inTotal', code: 'IN_TOTAL_UNSAID' });
   const content = { ...(await withListedParties(ctx, read.value)), beyondTotal };

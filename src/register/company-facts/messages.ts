@@ -311,10 +311,13 @@ export const statedTotalWords = {
     en: (total: string, year: string) =>
       `Does the total raised stated for ${year}, ${total}, include this round?`,
   },
-  hint: { fr: 'Seulement pour une levée de cette année.', en: 'Only for a round of that year.' },
+  hint: {
+    fr: 'Seulement pour une levée de cette année, ou une levée antérieure qui le dépasse.',
+    en: 'Only for a round of that year, or an earlier one that is larger.',
+  },
   fileQuestion: {
-    fr: 'Des entreprises ont un total levé déclaré pour l’année de leur levée. Ce total la comprend-il ?',
-    en: 'Some companies have a total raised stated for the year of their round. Does that total include it?',
+    fr: 'Des entreprises ont un total levé déclaré pour l’année de leur levée, ou inférieur à cette levée. Ce total la comprend-il ?',
+    en: 'Some companies have a total raised stated for the year of their round, or lower than that round. Does that total include it?',
   },
   fileHint: {
     fr: 'Sans réponse, ces levées ne s’ajoutent pas à ces totaux, et vous pourrez répondre pour chacune dans « Doublons à vérifier ».',
@@ -331,7 +334,7 @@ export const statedTotalWords = {
     en: 'Say whether the total includes this round',
   },
   unsaid: {
-    fr: 'Indiquez si le total déclaré comprend la levée de la même année.',
-    en: 'Say whether the stated total includes the round of the same year.',
+    fr: 'Indiquez si le total déclaré comprend cette levée.',
+    en: 'Say whether the stated total includes this round.',
   },
 } as const;

@@ -1,4 +1,4 @@
-// Asks whether a company's stated total to date includes a round of the same year.
+// Asks whether a company's stated total to date includes a round.
 import type { Lang } from '#kit/base/i18n.ts';
 import { type Cents, formatAmount } from '#kit/base/money.ts';
 import type { Question } from '#kit/forms/questions.tsx';

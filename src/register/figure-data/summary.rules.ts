@@ -43,13 +43,14 @@ function statedDay({ readOn, period }: Figure): string {
   return readOn < lastDay(period) ? readOn : lastDay(period);
 }
 
-/** The stated total to date, if it is of this round's year and their dates do not show that the round came later. */
-export function totalOfSameYear(facts: FactsWithWords, round: FactContent): Cents | null {
+/** The stated total to date, if their dates do not show that this round came later, and it is of the round's year or too small to hold it. */
+export function totalToCompare(facts: FactsWithWords, round: FactContent): Cents | null {
   const stated = facts[raisedToDate];
   if (stated?.content.is !== 'money' || round.type !== 'round' || !round.euroCents || isYearTotal(round))
     return null;
   const isSameYear = round.date.slice(0, 4) === stated.period.slice(0, 4);
-  return isSameYear && earliestDay(round.date) <= statedDay(stated) ? stated.content.cents : null;
+  const mayLackIt = isSameYear || round.euroCents > stated.content.cents;
+  return mayLackIt && earliestDay(round.date) <= statedDay(stated) ? stated.content.cents : null;
 }
 
 /** How the answer to "does this total include the round?" is stored. Null without one. */
@@ -74,14 +75,14 @@ export function totalInDoubt(
   round: FactContent,
   allRounds: Cents | null,
 ): Cents | null {
-  const total = totalOfSameYear(facts, round);
+  const total = totalToCompare(facts, round);
   return total === null || total === allRounds || isInTotal(round, total) !== null ? null : total;
 }
 
 /** The rounds that come on top of the stated total although their dates do not show it. */
 export function roundsBeyondTotal(facts: FactsWithWords): CompanyFact[] {
   return facts.round.filter((one) => {
-    const total = totalOfSameYear(facts, one);
+    const total = totalToCompare(facts, one);
     return total !== null && isInTotal(one, total) === false;
   });
 }

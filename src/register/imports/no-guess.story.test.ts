@@ -182,6 +182,11 @@ onPeople('a total that may include a round is asked about, whichever comes first
   await lead.send((await rounds('Corvane;2026;3 M€;Série B')).form(factImportWords.apply), {});
   assert.equal(await raised('corvane'), 8);
   (await overview()).shows(statedTotalWords.answer);
+
+  // An earlier round that the total is too small to hold.
+  const larger = await rounds('Corvane;2024-03-02;50 M€;Série B');
+  await lead.send(larger.form(factImportWords.apply), { inTotal: 'no' });
+  assert.equal(await raised('corvane'), 58);
 });
 
 onPeople('a list corrects its own 1 January to a year, and a person any date', async (world) => {

@@ -17,7 +17,7 @@ import {
   isYearTotal,
 } from '../../figure-data/fact.rules.ts';
 import { SameThingIndex, type SourcedFact } from '../../figure-data/same-thing.rules.ts';
-import { totalInDoubt, totalOf, totalOfSameYear } from '../../figure-data/summary.rules.ts';
+import { totalInDoubt, totalOf, totalToCompare } from '../../figure-data/summary.rules.ts';
 import { yearKey } from '../../model/figure.rules.ts';
 import type { ImportSource } from '../../model/import-plan.rules.ts';
 import { aboutFact, asCorrectionOf, type Choices, hiderOf } from '../../publishing/rules.ts';
@@ -264,7 +264,7 @@ function besideTotal(
   facts?: FactsByType,
   added: readonly FactContent[] = [],
 ): Pick<Decision, 'statedTotal'> {
-  if (!facts || totalOfSameYear(facts, round) === null) return {};
+  if (!facts || totalToCompare(facts, round) === null) return {};
   const ofFile = sumCents([round, ...added].map((one) => (one.type === 'round' && one.euroCents) || 0n));
   const statedTotal = totalInDoubt(facts, round, ofFile + (totalOf(facts.round).euroCents ?? 0n));
   return statedTotal === null ? {} : { statedTotal };
