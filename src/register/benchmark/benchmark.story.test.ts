@@ -75,11 +75,20 @@ onPeople('a members’ sheet is no benchmark, and a private list serves the team
   const members = nationalList(10).replace(/;Paris;/g, ';Voiron;');
   await undo(lead, await applied(lead, await previewed(lead, members, 'adherents.csv')));
   assert.deepEqual(await storedRows(world, 'register.benchmark'), []);
-  await applied(lead, await previewed(lead, nationalList(), 'achat.csv'));
+  const preview = await previewed(lead, nationalList(), 'achat.csv');
+  preview.shows(comparisonWords.uncited, comparisonWords.cite);
+  await applied(lead, preview);
   const found = [...(await findings(world)).values()];
   assert.ok(found.length > 0 && found.every((one) => !one.isPublishable));
   (await lead.get(comparisonPath)).shows(comparisonWords.isPrivate);
   assert.doesNotMatch((await world.visitor().get(comparisonPath)).body, /Rennes/);
+
+  // The same file, with its source cited, takes its place.
+  await importPublicList(lead, nationalList(), { title: 'Liste', publisher: 'Éditeur' });
+  assert.deepEqual(
+    (await benchmarkFindings(world.ctx)).map(({ key, isPublishable }) => [key, isPublishable]),
+    found.map(({ key }) => [key, true]),
+  );
 });
 
 onPeople('a sum of rounds is not published once one of its amounts is hidden', async (world) => {

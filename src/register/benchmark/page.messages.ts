@@ -10,6 +10,14 @@ export const comparisonWords = {
     fr: 'Cette liste couvre la France. Totem en garde les totaux par commune, sans aucun nom, pour comparer votre territoire aux autres.',
     en: 'This list covers France. Totem keeps its totals for each town, without any name, to compare your territory with the others.',
   },
+  uncited: {
+    fr: 'Sa source n’a ni adresse ni licence : ses comparaisons et ses mots-clés restent réservés à l’équipe.',
+    en: 'Its source has no address or licence, so its comparisons and its tags stay with the team.',
+  },
+  cite: {
+    fr: 'Cette liste est publique : l’importer en citant sa source',
+    en: 'This list is public: import it and cite its source',
+  },
   see: { fr: 'Voir la comparaison', en: 'See the comparison' },
   none: { fr: 'Pas encore de comparaison', en: 'Nothing to compare yet' },
   noList: {

@@ -23,6 +23,8 @@ interface Row {
   readonly id: string;
   /** Of the import of the list's first version. */
   readonly number: string | null;
+  /** Its file and its sheet. */
+  readonly file: string | null;
   readonly replaces: readonly string[];
   readonly source: ImportSource;
   readonly isPublic: boolean;
@@ -69,17 +71,21 @@ const dayOf = ({ source }: Row): string => source.published ?? source.readOn;
 
 async function readBenchmarks(ctx: Reader): Promise<Benchmark[]> {
   const { rows } = await sql<Row>`
-    select b.id, b.replaces, b.source, b.is_public as "isPublic", b.counts,
+    select b.id, b.replaces, b.source, b.is_public as "isPublic", b.counts, i.file_sha256 || coalesce(i.sheet, '') as file,
       (select min(number)::text from register.import where id = any(b.id || b.replaces)) as number
     from register.benchmark as b left join register.import as i on i.id = b.import_id
     where ${owned(ctx, 'b')} and (i.id is null or i.state = 'applied') order by i.number nulls last`.execute(
     ctx.db,
   );
   const replaced = new Set(rows.flatMap(({ replaces }) => replaces));
+  const current = rows.filter(({ id, counts }) => counts !== null && !replaced.has(id));
   const lists: Benchmark[] = [];
-  for (const row of rows) {
+  // A file that was imported twice is one list.
+  for (const [first, ...again] of Map.groupBy(current, ({ id, file }) => file ?? id).values()) {
+    if (!first) continue;
+    const row = [first, ...again].findLast(({ isPublic }) => isPublic) ?? again.at(-1) ?? first;
     const { id, counts, source, isPublic } = row;
-    if (counts === null || replaced.has(id)) continue;
+    if (counts === null) continue;
     const day = dayOf(row);
     const before = rows.findLast(
       (one) => row.replaces.includes(one.id) && dayOf(one) < day && !day.startsWith(dayOf(one)),
@@ -87,7 +93,7 @@ async function readBenchmarks(ctx: Reader): Promise<Benchmark[]> {
     const earlier = before?.counts
       ? { day: dayOf(before), counts: before.counts, isPublic: before.isPublic }
       : null;
-    const key = row.number ?? 'example';
+    const key = first.number ?? 'example';
     lists.push({ key, source, day, counts, isPublic, earlier, hiddenPeriods: await hiddenPeriods(ctx, id) });
   }
   return lists;

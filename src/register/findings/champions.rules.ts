@@ -25,8 +25,8 @@ const topics = {
     caption: { fr: 'Fonds levés depuis la création', en: 'Funds raised since founding' },
     sum: { fr: 'de ces fonds', en: 'these funds' },
     definition: {
-      fr: 'Total public des fonds levés par chaque entreprise en activité qui a son siège dans le territoire.',
-      en: 'The public total raised by each active company that is based in the territory.',
+      fr: 'Total public des fonds levés par chaque entreprise en activité qui a son siège dans le territoire. Un total déclaré par une source peut comprendre des prêts et des subventions.',
+      en: 'The public total raised by each active company that is based in the territory. A total stated by a source may include loans and grants.',
     },
   },
   jobs: {

@@ -81,9 +81,9 @@ onPeople(
     const form = cardOf(page, sentence).form(w.save);
     const refused = await lead.send(form, { fr: '40 pépites', en: '{count} gems' });
     assert.deepEqual(refused.refusals(findingRefusals), { en: 'NO_BRACES' });
-    assert.deepEqual((await lead.send(form, { fr: '40 pépites' })).refusals(findingRefusals), {
-      fr: 'UNKNOWN_NUMBER',
-    });
+    const unknown = await lead.send(form, { fr: '40 pépites' });
+    assert.deepEqual(unknown.refusals(findingRefusals), { fr: 'UNKNOWN_NUMBER' });
+    unknown.shows('le nombre 40.');
     await lead.send(form, { fr: '4 <pépites> sur 11 sortent des labos', en: '4 gems come from our labs' });
     const visitor = world.visitor();
     (await visitor.get(`/en${publicFindingPath(key)}`)).shows('4 gems come from our labs');

@@ -97,7 +97,11 @@ export const rewordForm: DeclaredForm<TeamFindings> = fieldForm({
     const read = rewordingOf(proposal, sent.values);
     if (read.ok) return rewordFinding(ctx, proposal, read.value, sent.key);
     return refuse(
-      ...read.refusals.map(({ lang, number }) => ({ field: lang, code: 'UNKNOWN_NUMBER' as const, number })),
+      ...read.refusals.map(({ lang, number }) => ({
+        field: lang,
+        code: 'UNKNOWN_NUMBER' as const,
+        text: number,
+      })),
     );
   },
 });

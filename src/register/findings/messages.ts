@@ -35,8 +35,8 @@ export const findingWords = {
     en: (sentence: string) => `Finding: ${sentence}`,
   },
   teamOnly: {
-    fr: 'Réservé à l’équipe : sa liste est privée, ou compte un montant qui n’est pas public.',
-    en: 'For the team only: its list is private, or counts an amount that is not public.',
+    fr: 'Réservé à l’équipe : sa liste est privée, ou compte un montant qui n’est pas public. Si la liste est publique, importez-la de nouveau en citant son adresse ou sa licence.',
+    en: 'For the team only: its list is private, or counts an amount that is not public. If the list is public, import it again and cite its address or its licence.',
   },
   none: { fr: 'Aucun constat pour l’instant', en: 'No findings yet' },
   noneText: {
@@ -77,8 +77,8 @@ export const findingRefusals = {
     en: 'This finding can no longer be published: the data has changed',
   },
   UNKNOWN_NUMBER: {
-    fr: 'Le constat ne donne pas le nombre {number}. Citez un de ses chiffres, tel qu’il est écrit',
-    en: 'The finding does not give the number {number}. Quote one of its figures, as it is written',
+    fr: 'Le constat ne donne pas le nombre {text}. Citez un de ses chiffres, tel qu’il est écrit',
+    en: 'The finding does not give the number {text}. Quote one of its figures, as it is written',
   },
   NO_BRACES: { fr: 'Écrivez la phrase sans accolades', en: 'Write the sentence without braces' },
 } as const;

@@ -341,7 +341,7 @@ export const previewForm: ActScreens = actScreens({
     const choices = upload && (await draftChoices(ctx.db, upload));
     const blockers = draft.state === 'applied' ? await undoBlockers(ctx.db, id) : null;
     const changes = [await headlineTable(visit, draft.plan?.headline), await versionSummary(visit, draft)];
-    const benchmark = await benchmarkNotice(visit, { id, state: draft.state });
+    const benchmark = await benchmarkNotice(visit, { id, state: draft.state, source: draft.source });
     return { ...draft, upload, choices, blockers, changes, benchmark };
   },
   page: (visit, draft) => {

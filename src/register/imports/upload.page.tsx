@@ -58,11 +58,11 @@ const fileForm = declareForm<null, keyof typeof importFaultWords, ReadFile>({
           label: w.origin,
           choices: [
             { value: 'own', label: w.originOwn, hint: w.originOwnHint },
-            { value: 'cited', label: w.originCited },
+            { value: 'cited', label: w.originCited, hint: w.originCitedHint },
           ],
         },
       ],
-      values: { origin: 'own' },
+      values: { origin: url.searchParams.get('origine') === 'citee' ? 'cited' : 'own' },
       button: w.readFile,
       data: { turbo: 'false' },
     };

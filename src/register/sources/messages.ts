@@ -52,6 +52,10 @@ export const importWords = {
     en: 'Pages will cite your team’s list and today’s date.',
   },
   originCited: { fr: 'Je veux citer une autre source', en: 'I want to cite another source' },
+  originCitedHint: {
+    fr: 'Pour une liste publique. Avec son adresse ou sa licence, vous pourrez publier ses mots-clés et ses comparaisons.',
+    en: 'For a public list. With its address or its licence, you can publish its tags and its comparisons.',
+  },
   readFile: { fr: 'Envoyer le fichier', en: 'Upload the file' },
   sourceTitle: { fr: 'Nouvel import : la source', en: 'New import: the source' },
   sourceLead: {

@@ -4,15 +4,23 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { comparisonPath } from '../../benchmark/comparison.rules.ts';
 import { comparisonWords } from '../../benchmark/page.messages.ts';
 import { hasBenchmark } from '../../benchmark/queries.ts';
+import type { ImportSource } from '../../model/import-plan.rules.ts';
+import { citesPublicSource } from '../visibility/rules.ts';
 
 /** Says that a list also gives a comparison, and leads to it once the list is imported. */
 export async function benchmarkNotice(
   { ctx, lang, href }: Visit,
-  { id, state }: { readonly id: string; readonly state: string },
+  { id, state, source }: { readonly id: string; readonly state: string; readonly source: ImportSource },
 ): Promise<VNode | null> {
   if (!(await hasBenchmark(ctx.db, id))) return null;
   return (
     <Notice kind="info" text={comparisonWords.coversCountry[lang]}>
+      {!citesPublicSource(source) && (
+        <p>
+          {comparisonWords.uncited[lang]}{' '}
+          <a href={href('/acteurs/imports/nouveau?origine=citee')}>{comparisonWords.cite[lang]}</a>
+        </p>
+      )}
       {state === 'applied' && (
         <p>
           <a href={href(comparisonPath)}>{comparisonWords.see[lang]}</a>
