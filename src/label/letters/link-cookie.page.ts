@@ -3,6 +3,12 @@ import { isLinkSecret } from '#people/public.ts';
 
 const name = 'totem_lettre';
 
+function cookieHeader(visit: Visit, path: string, value: string, seconds: number): Record<string, string> {
+  const secure = visit.site.publicUrl.startsWith('https:') ? '; Secure' : '';
+  const attributes = `Path=${visit.href(path)}; Max-Age=${seconds}; HttpOnly; SameSite=Lax${secure}`;
+  return { 'set-cookie': `${name}=${value}; ${attributes}` };
+}
+
 /** Where the demonstration shows a new personal link once: a cookie of this page, read and dropped by the next one. */
 export function carryLetterLink(
   visit: Visit,
@@ -11,7 +17,7 @@ export function carryLetterLink(
   isShown = visit.site.demo,
 ): Record<string, string> {
   if (!isShown) return {};
-  return { 'set-cookie': `${name}=${secret}; Path=${visit.href(path)}; Max-Age=120; HttpOnly; SameSite=Lax` };
+  return cookieHeader(visit, path, secret, 120);
 }
 
 /** The secret carried over from the act just done, with the header that drops it; null when there is none. */
@@ -24,7 +30,7 @@ export function takeLetterLink(
   if (secret === null || !isLinkSecret(secret)) return null;
   return {
     secret,
-    headers: { 'set-cookie': `${name}=; Path=${visit.href(path)}; Max-Age=0; HttpOnly; SameSite=Lax` },
+    headers: cookieHeader(visit, path, '', 0),
   };
 }
 
