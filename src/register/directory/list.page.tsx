@@ -191,7 +191,7 @@ type ResultsProps = Shown & {
 };
 
 function Cards(props: ResultsProps & { cards: ActorCards }): VNode {
-  const { visit, typed, logos, badges, marks, reachable, cards } = props;
+  const { visit, request, logos, badges, marks, reachable, cards } = props;
   return (
     <ul class="cards">
       {cards.actors.map((actor) => (
@@ -209,7 +209,7 @@ function Cards(props: ResultsProps & { cards: ActorCards }): VNode {
           introduction={
             reachable.has(actor.slug) ? visit.href(`/acteurs/${actor.slug}/mise-en-relation`) : undefined
           }
-          query={typed.filters.q}
+          query={request.filters.q}
         />
       ))}
     </ul>
