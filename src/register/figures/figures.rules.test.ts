@@ -4,7 +4,7 @@ import { decimalEuros } from '#kit/base/money.ts';
 import { byShownRule } from '../figure-data/shown.rules.ts';
 import { whyShown } from '../figure-data/why-shown.rules.ts';
 import { type FigureContent, figureSaid, plainNumber } from '../model/figure.rules.ts';
-import { isPeriodOf, lastWholeYear, periodSaid } from '../model/indicator.rules.ts';
+import { isPeriodOf, periodSaid } from '../model/indicator.rules.ts';
 import { type NumberFault, type ReadNumber, readNumber } from './read-number.rules.ts';
 
 const source = {
@@ -121,15 +121,12 @@ test('the shown figure: known, latest date, mark, reading, entry; the rest besid
   );
 });
 
-test('a period says what it is, and a year that is not over is not whole', () => {
+test('a period says what it is', () => {
   assert.equal(periodSaid('academic_year', '2013', 'fr'), '2013-2014');
   assert.equal(periodSaid('end_of_year', '2013', 'en'), '31 December 2013');
   assert.equal(periodSaid('on_date', '2014-06-01', 'fr'), '1er juin 2014');
   assert.ok(isPeriodOf('on_date', '2014-06') && !isPeriodOf('over_year', '2014-06'));
   assert.ok(!isPeriodOf('over_year', '0999') && !isPeriodOf('on_date', '2014-13'));
-  assert.equal(lastWholeYear('over_year', '2026-11-27'), 2025);
-  assert.equal(lastWholeYear('academic_year', '2026-11-27'), 2025);
-  assert.equal(lastWholeYear('academic_year', '2026-03-01'), 2024);
 });
 
 test('a value is said with its unit, and unknown with its reason', () => {

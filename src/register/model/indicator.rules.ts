@@ -74,11 +74,3 @@ export function periodSaid(kind: FigureKind, period: PartialDate, lang: Lang): s
   if (kind === 'end_of_year') return lang === 'fr' ? `31 décembre ${year}` : `31 December ${year}`;
   return formatPartialDate(period, lang);
 }
-
-/** The last year whose figures can be whole on this civil day: one that is not over has no total yet. */
-export function lastWholeYear(kind: FigureKind, today: string): number {
-  const year = yearOf(today);
-  // An academic year that begins in September is over in the next summer.
-  if (kind === 'academic_year') return today.slice(5) >= '09-01' ? year - 1 : year - 2;
-  return kind === 'on_date' ? year : year - 1;
-}
