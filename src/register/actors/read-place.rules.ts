@@ -38,6 +38,8 @@ export interface PlaceOptions {
   readonly perimeter?: readonly string[];
   /** The list names cities of several countries without saying which. */
   readonly isInternational?: boolean;
+  /** The share of its namesakes' inhabitants from which a town is taken for them all. */
+  readonly largestShare?: number;
 }
 
 export interface ReadPlace extends ReadCommune {
@@ -72,7 +74,7 @@ function smallestArea(names: readonly string[]): readonly string[] {
 /** The town's cell comes first, then the address, then the postcode alone. */
 export function readPlace(cells: AddressCells, options: PlaceOptions = {}): ReadPlace {
   const { commune = '', communeCode = '', postcode = '', department = '', address = '' } = cells;
-  const { perimeter = [], isInternational = false } = options;
+  const { perimeter = [], isInternational = false, largestShare = usualLargestShare } = options;
   if (!(commune || communeCode || postcode || address || cells.country)) return nowhere;
   if (communeCode !== '')
     return { ...nowhere, ...readCommune({ commune, communeCode, postcode, department }, perimeter) };
@@ -84,6 +86,7 @@ export function readPlace(cells: AddressCells, options: PlaceOptions = {}): Read
   const code = departmentOf(department);
   const context: Context = {
     perimeter,
+    largestShare,
     isInternational: isInternational || (Boolean(cells.country) && country === null),
     postcode: given,
     departments: code === '' ? [] : [code],
@@ -235,7 +238,7 @@ function insteadOfVillage(town: NamedTown, address: Address, context: Context): 
 }
 
 /** A town is taken for its namesakes when it has this share of all their inhabitants: La Rochelle, but not Saint-Denis. */
-const largestShare = 0.95;
+const usualLargestShare = 0.95;
 const largestMin = 5_000;
 
 function amongNamesakes({ name, communes: all }: NamedTown, context: Context): ReadPlace {
@@ -255,7 +258,7 @@ function amongNamesakes({ name, communes: all }: NamedTown, context: Context): R
   const left = inside.length > 0 ? inside : communes;
   const inhabitants = left.reduce((sum, one) => sum + one.population, 0);
   const largest = left.find(
-    ({ population }) => population >= Math.max(largestMin, inhabitants * largestShare),
+    ({ population }) => population >= Math.max(largestMin, inhabitants * context.largestShare),
   );
   const [exact, ...others] = left.filter((one) => placeKey(one.name) === placeKey(name));
   if (

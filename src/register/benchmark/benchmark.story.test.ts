@@ -47,6 +47,8 @@ onPeople(
     const refused = await lead.send(page.form(comparisonWords.savePeers), { peers: 'Meylan' });
     assert.deepEqual(refused.refusals(peersRefusals), { peers: 'OWN_PLACE' });
     const chosen = await lead.send(refused.form(comparisonWords.savePeers), { peers: 'Villeurbanne\nDijon' });
+    const outdated = await lead.send(page.form(comparisonWords.savePeers), { peers: 'Rennes' });
+    assert.equal(outdated.status, 409);
     const bars = chosen.root.querySelector('.finding-bars')?.querySelectorAll('li');
     assert.deepEqual(
       bars?.map(({ text }) => text),
@@ -67,6 +69,23 @@ onPeople(
     await undo(lead, first);
     assert.deepEqual(await storedRows(world, 'register.benchmark'), []);
     assert.equal((await findings(world)).size, 0);
+
+    await importPublicList(lead, nationalList(), { title: 'Liste' });
+    assert.equal((await findings(world)).get('rank-density')?.key, found.get('rank-density')?.key);
+  },
+);
+
+onPeople(
+  'a town that is much larger than its namesake counts, and an archived company’s sum is withheld',
+  async (world) => {
+    const lead = await leadInGrenoble(world);
+    await importPublicList(lead, nationalList().replaceAll(';Meylan;', ';Claix;'));
+    const isPublished = async () => (await findings(world)).get('rank-funds-all-density')?.isPublishable;
+    assert.equal(await isPublished(), true);
+    const [actor] = await storedRows(world, 'register.actor');
+    const page = await lead.get(`/acteurs/${actor?.['slug']}/archiver`);
+    (await lead.send(page.form('Archiver l’organisation'), { reason: 'Essai' })).withStatus(200);
+    assert.equal(await isPublished(), false);
   },
 );
 

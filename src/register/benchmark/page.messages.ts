@@ -3,8 +3,8 @@ import { peersMax } from './peers.rules.ts';
 export const comparisonWords = {
   title: { fr: 'Comparaison', en: 'Comparison' },
   lead: {
-    fr: 'Votre territoire et les autres, comptés dans le même fichier. Seule l’équipe voit cette page.',
-    en: 'Your territory and the others, counted from the same file. Only the team sees this page.',
+    fr: 'Votre territoire et les autres, comptés dans le même fichier. Les rangs portent sur tous les territoires de sa taille, les barres sur quelques-uns. Seule l’équipe voit cette page.',
+    en: 'Your territory and the others, counted from the same file. Ranks are among all the places of its size, and the bars show a few of them. Only the team sees this page.',
   },
   coversCountry: {
     fr: 'Cette liste couvre la France. Totem en garde les totaux par commune, sans aucun nom, pour comparer votre territoire aux autres.',

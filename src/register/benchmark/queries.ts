@@ -21,10 +21,8 @@ export interface CitedAmount {
 
 interface Row {
   readonly id: string;
-  /** Of the import of the list's first version. */
+  /** Of the first import of any version of the list, even undone, so that its findings keep their keys. */
   readonly number: string | null;
-  /** Its file and its sheet. */
-  readonly file: string | null;
   readonly replaces: readonly string[];
   readonly source: ImportSource;
   readonly isPublic: boolean;
@@ -47,23 +45,25 @@ function shows(figures: ActorFigures | undefined, { period, cents }: CitedAmount
 }
 
 /**
- * The periods whose sums hold an amount that its company's page does not show, where the company is team-only or has hidden figures.
+ * The periods whose sums hold an amount that its company's page does not show, where the company is team-only, is archived or has hidden figures.
  * Such a sum is withheld whole: published again without the amount, it would give it away.
  */
 async function hiddenPeriods(ctx: Reader, id: string): Promise<string[]> {
-  const { rows } = await sql<CitedAmount & { isTeamOnly: boolean }>`
+  const { rows } = await sql<CitedAmount & { isUnlisted: boolean }>`
     with hiding as (
       select register.survivor(actor_id) as id from (
         select actor_id from register.figure_choice where confidential
         union select actor_id from register.company_fact where confidential and type = 'round'
         union select actor_id from register.figure_visibility where confidential) as marked)
-    select a.id as actor, one.period, one.cents, a.visibility = 'team' as "isTeamOnly"
+    select a.id as actor, one.period, one.cents, a.visibility = 'team' or a.state = 'withdrawn' as "isUnlisted"
     from register.benchmark as b, jsonb_to_recordset(b.amounts) as one (actor uuid, period text, cents float8)
     join register.actor as a on a.id = register.survivor(one.actor)
-    where b.id = ${id}::uuid and (a.visibility = 'team' or a.id in (select id from hiding))`.execute(ctx.db);
+    where b.id = ${id}::uuid and (a.visibility = 'team' or a.state = 'withdrawn' or a.id in (select id from hiding))`.execute(
+    ctx.db,
+  );
   if (rows.length === 0) return [];
   const figures = await readFigures(ctx, 'public', [...new Set(rows.map(({ actor }) => actor))]);
-  const hidden = rows.filter((one) => one.isTeamOnly || !shows(figures.get(one.actor), one));
+  const hidden = rows.filter((one) => one.isUnlisted || !shows(figures.get(one.actor), one));
   return [...new Set(hidden.map(({ period }) => period))];
 }
 
@@ -71,8 +71,11 @@ const dayOf = ({ source }: Row): string => source.published ?? source.readOn;
 
 async function readBenchmarks(ctx: Reader): Promise<Benchmark[]> {
   const { rows } = await sql<Row>`
-    select b.id, b.replaces, b.source, b.is_public as "isPublic", b.counts, i.file_sha256 || coalesce(i.sheet, '') as file,
-      (select min(number)::text from register.import where id = any(b.id || b.replaces)) as number
+    select b.id, b.replaces, b.source, b.is_public as "isPublic", b.counts,
+      (select min(same.number)::text from register.import as one join register.import as same
+          on (same.organisation_id, same.file_sha256) = (one.organisation_id, one.file_sha256)
+          and same.sheet is not distinct from one.sheet and same.state in ('applied', 'undone')
+        where one.id = any(b.id || b.replaces)) as number
     from register.benchmark as b left join register.import as i on i.id = b.import_id
     where ${owned(ctx, 'b')} and (i.id is null or i.state = 'applied') order by i.number nulls last`.execute(
     ctx.db,
@@ -81,11 +84,10 @@ async function readBenchmarks(ctx: Reader): Promise<Benchmark[]> {
   const current = rows.filter(({ id, counts }) => counts !== null && !replaced.has(id));
   const lists: Benchmark[] = [];
   // A file that was imported twice is one list.
-  for (const [first, ...again] of Map.groupBy(current, ({ id, file }) => file ?? id).values()) {
-    if (!first) continue;
-    const row = [first, ...again].findLast(({ isPublic }) => isPublic) ?? again.at(-1) ?? first;
+  for (const [key, imports] of Map.groupBy(current, ({ number }) => number ?? 'example')) {
+    const row = imports.findLast(({ isPublic }) => isPublic) ?? imports.at(-1);
+    if (!row?.counts) continue;
     const { id, counts, source, isPublic } = row;
-    if (counts === null) continue;
     const day = dayOf(row);
     const before = rows.findLast(
       (one) => row.replaces.includes(one.id) && dayOf(one) < day && !day.startsWith(dayOf(one)),
@@ -93,7 +95,6 @@ async function readBenchmarks(ctx: Reader): Promise<Benchmark[]> {
     const earlier = before?.counts
       ? { day: dayOf(before), counts: before.counts, isPublic: before.isPublic }
       : null;
-    const key = first.number ?? 'example';
     lists.push({ key, source, day, counts, isPublic, earlier, hiddenPeriods: await hiddenPeriods(ctx, id) });
   }
   return lists;

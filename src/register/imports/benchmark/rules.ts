@@ -27,12 +27,15 @@ import { cellsOf } from '../read-row.rules.ts';
 
 type Rows = Iterable<ChosenRow>;
 
+/** Lower than for a profile: no perimeter tells namesakes apart here, and a row without a town lowers its place's figures. */
+const largestShare = 0.8;
+
 /** By line. Null unless the file covers the country. */
 async function placesOf(
   rows: Rows,
   columns: readonly MappedColumn[],
 ): Promise<Map<number, string | null> | null> {
-  const locate = locationReader(columns, []);
+  const locate = locationReader(columns, [], largestShare);
   const places = new Map<number, string | null>();
   for await (const row of withPauses(rows)) {
     if (row.ragged || row.hidden || isHeaderAgain(row, columns)) continue;

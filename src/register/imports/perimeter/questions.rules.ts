@@ -123,6 +123,7 @@ function isPlacing({ field, placeRole }: MappedColumn): boolean {
 export function locationReader(
   columns: readonly MappedColumn[],
   perimeter: readonly string[],
+  largestShare?: number,
 ): (row: SheetRow) => RowLocation {
   const placing = columns.filter(isPlacing);
   const recent = recentResults<RowLocation>(5_000);
@@ -130,7 +131,7 @@ export function locationReader(
     recent(placing.map(({ index }) => row.cells[index]).join('\t'), () => {
       const cells = row.cells.map(withoutPageLinks);
       const cell = cellsOf({ line: row.line, cells }, placing, []);
-      const place = rowPlace(cell, cells, placing, perimeter);
+      const place = rowPlace(cell, cells, placing, perimeter, largestShare);
       const areas = areasOf(cells, placing);
       return {
         side: sideOfRow(place, cell, perimeter, areas),

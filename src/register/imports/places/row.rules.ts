@@ -19,6 +19,7 @@ export function rowPlace(
   cells: readonly string[],
   columns: readonly MappedColumn[],
   perimeter: readonly string[],
+  largestShare?: number,
 ): ReadPlace {
   const withRole = (role: MappedColumn['placeRole']): string[] =>
     columns
@@ -42,6 +43,7 @@ export function rowPlace(
     },
     {
       perimeter,
+      largestShare,
       isInternational: city !== '' || columns.some(({ placeRole }) => placeRole === 'international'),
     },
   );
