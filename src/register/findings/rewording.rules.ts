@@ -18,6 +18,7 @@ export interface UnknownNumber {
 }
 
 const numberPattern = /(?<![\p{L}\d])\d+(?:[.,]\d+|\s\d{3}(?!\d))*(?![\p{L}\d]|[.,]\d)/gu;
+const ordinalPattern = /(?<![\p{L}\d])\d+(?:i?[eè]me|[eè]re|er|re|e|nde?|st|rd|th|ᵉʳ?|ʳᵉ)(?!\p{L})/giu;
 const quantityWords: Said<RegExp> = {
   fr: /\d|(?<!\p{L})(deux|trois|quatre|cinq|six|sept|huit|neuf|dix|onze|douze|treize|quatorze|quinze|seize|vingts?|trente|quarante|cinquante|soixante|cents?|mille|milli(er|on|ard)s?|(diz|douz|quinz|vingt|trent|quarant|cinquant|soixant|cent)aines?|demie?|moitié|tiers|quarts?|\p{L}+ièmes?|(doubl|tripl|quadrupl|décupl)\p{L}*|majorité|plupart)(?!\p{L})/iu,
   en: /\d|\b(one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|\w+teen|(twen|thir|for|fif|six|seven|eigh|nine)ty|(dozen|hundred|thousand|million|billion|third|quarter|fifth|sixth|tenth)s?|half|twice|(doubl|tripl|quadrupl)\w*|\w+fold|majority|most)\b/i,
@@ -61,6 +62,14 @@ function printedTexts(finding: Finding, lang: Lang): string {
   return [sentenceOf(finding, lang), ...others, ...drawn].join(' ; ');
 }
 
+/** A rank in figures, such as « 1re », that is none of the finding's. */
+function unknownRank(text: string, finding: Finding, lang: Lang): string | undefined {
+  const ranks = (printedTexts(finding, lang).match(ordinalPattern) ?? []).map((one) =>
+    Number.parseInt(one, 10),
+  );
+  return text.match(ordinalPattern)?.find((one) => !ranks.includes(Number.parseInt(one, 10)));
+}
+
 const spaced = (text: string): string => text.replace(/\s+/g, ' ').trim();
 
 /** Null if both sentences are Totem's. A number that the finding does not give is refused. */
@@ -72,7 +81,9 @@ export function rewordingOf(finding: Finding, typed: Said): Result<Rewording | n
     if (['', spaced(sentenceOf(finding, lang))].includes(spaced(typed[lang]))) continue;
     const { text, isAmbiguous } = withLiveValues(typed[lang].replace(/\s*\n\s*/g, ' ').trim(), finding, lang);
     const [constants, printed] = [numbersIn(finding.sentence[lang]), numbersIn(printedTexts(finding, lang))];
-    const number = text.match(numberPattern)?.find((one) => !printed.includes(one.replace(/\s/g, '')));
+    const number =
+      text.match(numberPattern)?.find((one) => !printed.includes(one.replace(/\s/g, ''))) ??
+      unknownRank(text, finding, lang);
     if (number) unknown.push({ lang, number });
     const rest = text
       .replace(/\{\w+\}/g, '')

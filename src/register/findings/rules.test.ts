@@ -120,6 +120,10 @@ test('a quantity in words holds only while no figure changes', () => {
 test('a number that the finding does not give is refused, and Totem’s words are no rewording', () => {
   const read = rewordingOf(spinOffs(10, 40), { fr: '10 sur 40', en: '100 spin-offs' });
   assert.deepEqual(!read.ok && read.refusals, [{ lang: 'en', number: '100' }]);
+  const ranked = { ...spinOffs(10, 40), sentence: { fr: 'Au 2e rang', en: 'Ranked 2nd' } };
+  const first = rewordingOf(ranked, { fr: 'La 1re de France', en: '1st in France' });
+  assert.deepEqual(!first.ok && first.refusals.map(({ number }) => number), ['1re', '1st']);
+  assert.ok(rewordingOf(ranked, { fr: 'La 2ème de France', en: '' }).ok);
   assert.equal(wording(sentenceOf(spinOffs(10, 40), 'fr')), null);
   assert.equal(wording(''), null);
 });
