@@ -126,7 +126,7 @@ onPeople('a draft’s address follows its title, and a post’s can be changed',
     ['forum', 'POST_ADDRESS_TAKEN'],
     ['bilan-2026', 'POST_ADDRESS_TAKEN'],
     ['nouvelle', 'POST_ADDRESS_TAKEN'],
-    ['???', 'ADDRESS_INVALID'],
+    ['???', 'PAGE_ADDRESS_INVALID'],
   ] as const)
     assert.deepEqual((await edit('forum-2', { address })).refusals(siteRefusals), { address: code });
   assert.equal((await edit('bilan-2026', { address: 'forum' })).path, '/actualites/forum');

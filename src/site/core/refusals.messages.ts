@@ -45,7 +45,7 @@ export const siteRefusals = {
     fr: 'Cette adresse mène déjà ailleurs sur le site. Saisissez-en une autre.',
     en: 'This address already leads elsewhere on the site. Enter a different one.',
   },
-  ADDRESS_INVALID: {
+  PAGE_ADDRESS_INVALID: {
     fr: 'Saisissez une adresse avec des lettres ou des chiffres, par exemple notre-equipe.',
     en: 'Enter an address with letters or digits, for example our-team.',
   },

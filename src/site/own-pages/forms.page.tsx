@@ -58,7 +58,7 @@ export const addressField: FormField<string> = ask
 export const placementField: FormField<Placement> = ask.choice(ownPageWords.placement, placementNames, {
   kind: 'radio',
 });
-export const invalidAddress = { field: 'address', code: 'ADDRESS_INVALID' } as const;
+export const invalidAddress = { field: 'address', code: 'PAGE_ADDRESS_INVALID' } as const;
 
 const unpublishScreens: ActScreens = fieldScreens({
   load: loadOwnPage,

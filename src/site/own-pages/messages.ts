@@ -41,7 +41,7 @@ export const pageStateNames = {
 } as const;
 
 export const ownPageRefusals = {
-  ADDRESS_INVALID: siteRefusals.ADDRESS_INVALID,
+  PAGE_ADDRESS_INVALID: siteRefusals.PAGE_ADDRESS_INVALID,
   ADDRESS_TAKEN: {
     fr: 'Cette adresse mène déjà à une autre page du site, qui l’utilise ou l’a utilisée. Saisissez-en une autre.',
     en: 'This address already leads to another page of the site, which uses it or used to. Enter a different one.',

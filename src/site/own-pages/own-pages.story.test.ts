@@ -88,7 +88,7 @@ onPeople('a page is drafted, published, renamed, unpublished and deleted', async
   for (const [address, code] of [
     ['notre-equipe', 'ADDRESS_TAKEN'],
     ['l-equipe', 'ADDRESS_TAKEN'],
-    ['???', 'ADDRESS_INVALID'],
+    ['???', 'PAGE_ADDRESS_INVALID'],
   ] as const)
     assert.deepEqual((await create(lead, { titleFr: 'Autre', address })).refusals(ownPageRefusals), {
       address: code,

@@ -371,7 +371,7 @@ export const newPostScreens: ActScreens = postScreens(async ({ ctx, viewer }) =>
 function addressField({ slug }: Post): FormField<string> {
   return ask
     .text(siteWords.address, { hint: siteWords.addressHint, max: 200 })
-    .parse((text) => (text === slug ? slug : addressFrom(text) || null), 'ADDRESS_INVALID', String)
+    .parse((text) => (text === slug ? slug : addressFrom(text) || null), 'PAGE_ADDRESS_INVALID', String)
     .or('');
 }
 

@@ -97,7 +97,8 @@ onEmpty('bad input names its cause, loses nothing and leaves the link usable', a
   for (const [change, message] of cases) {
     const answers = { ...setUpAnswers, ...change };
     await anna.submit('Créer le site', answers, refused);
-    assert.ok(anna.root.querySelector('.error-summary')?.text.includes(message), message);
+    const summary = anna.root.querySelector('.error-summary')?.text;
+    assert.ok(summary?.includes(message), `${message}: ${summary}`);
     assert.deepEqual(
       [typedIn(anna, 'personName'), typedIn(anna, 'colour')],
       [answers['Votre nom'], answers.Couleur],
