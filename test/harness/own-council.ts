@@ -8,7 +8,7 @@ import type { World } from './world.ts';
 export async function accepted(
   who: Visitor,
   path: string,
-  fields: Record<string, string> = {},
+  fields: Record<string, string | readonly string[]> = {},
 ): Promise<SeenPage> {
   const page = await who.post(path, fields);
   assert.equal(page.status, 200, `${path}: ${page.root.querySelector('main')?.structuredText.slice(0, 600)}`);

@@ -72,6 +72,11 @@ async function assertShown(reader: Visitor, text: TypedText): Promise<void> {
 async function assertAllShown(world: World, { texts = [] }: Snapshot): Promise<void> {
   const lead = await signIn(world, 'territory-lead@exemple.invalid');
   assert.ok(texts.length >= 3);
+  // Release 0.10 saved its section in the page's draft.
+  if (texts.some(({ release }) => release === '88e26ce64')) {
+    (await world.visitor().get('/territoire')).lacks('Section 88e26ce64');
+    await publishPage(lead, '/territoire/pages/territoire');
+  }
   for (const text of texts) if (text.kind !== 'draft note') await assertShown(lead, text);
 }
 

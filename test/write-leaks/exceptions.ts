@@ -108,8 +108,10 @@ export const sharedReferences: ReadonlySet<string> = new Set([
 
 /** Edit forms in which `two-edits.ts` can make no second save, each with the test of its conflict. */
 export const conflictTests: Readonly<Record<string, string>> = {
+  '/acteurs/comparaison': 'src/register/benchmark/benchmark.story.test.ts',
   '/appels/brouillons/:slug': 'src/label/call-editor/call-drafts.story.test.ts',
   '/appels/brouillons/:slug/fichier': 'src/label/call-editor/call-drafts.story.test.ts',
+  '/conseil/seances/:slug/points/:rank/temps': 'src/council/debate/debate.story.test.ts',
   '/donnees-personnelles/conservation': 'src/people/privacy/retention-conflict.story.test.ts',
   '/places/:slug/candidature/pieces': 'src/app/drafts.story.test.ts',
   '/territoire/pages-a-completer': 'src/register/completion/completion.story.test.ts',

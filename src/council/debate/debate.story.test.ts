@@ -155,6 +155,8 @@ story(
     const shared = await play.president.submit(given, 'Répartir selon les sièges', { 'Temps total': '20' });
     assert.equal(shared.path, `${play.base}/bureau`);
     assert.match(shared.text, /Groupe 1 \(fictif\) 0:00 4:30 .*Groupe 7 \(fictif\) 0:00 0:30/);
+    const outdated = await play.president.submit(given, 'Enregistrer ces durées', { 'Groupe 1': '9' });
+    assert.equal(outdated.status, 409);
 
     await play.press('Donner la parole : Orateur 1 (fictif)');
     const seven = await play.member(30);

@@ -26,7 +26,7 @@ onPeople('the clerk enters a paper secret ballot and the rounds of a nomination'
   const action = `${base}/points/1/vote`;
   const count = { mode: 'secret', envelopes: '8', blank: '1', null: '1', for: '4', against: '2', seats: '9' };
   assert.ok((await clerk.post(action, count)).text.includes(said('SECRET_NOT_GRANTED')));
-  await accepted(clerk, `${base}/demandes`, { rank: '1', seats: '2,3,4', wanted: 'secret' });
+  await accepted(clerk, `${base}/demandes`, { rank: '1', seats: ['2', '3', '4'], wanted: 'secret' });
   for (const [wrong, code] of [
     [{ seats: '' }, 'ENVELOPES_NOT_VOTERS'],
     [{ for: '5' }, 'PAPERS_NOT_ENVELOPES'],
@@ -61,7 +61,7 @@ onPeople('the clerk enters a paper secret ballot and the rounds of a nomination'
 
   // Paper and electronic ballots are never mixed in one vote.
   await accepted(clerk, `${base}/points/3/ouverture`);
-  await accepted(clerk, `${base}/demandes`, { rank: '3', seats: '2,3,4', wanted: 'secret' });
+  await accepted(clerk, `${base}/demandes`, { rank: '3', seats: ['2', '3', '4'], wanted: 'secret' });
   await accepted(clerk, `${base}/points/3/scrutin`, { mode: 'secret' });
   const member = await signIn(world, 'membre-2@exemple.invalid');
   const ballot = (await member.get(`${base}/ma-place`)).form('Voter');
