@@ -52,7 +52,7 @@ async function proseOf(reader: Visitor, { kind, path, part, release }: TypedText
   const order = ['masse-critique', 'variete-densite', 'projet'];
   const found =
     kind === 'section'
-      ? texts.find((one) => one.parentNode?.text.startsWith(`Section ${release}`))
+      ? texts.find((one) => one.closest('section')?.text.startsWith(`Section ${release}`))
       : texts[kind === 'answer' ? order.indexOf(part ?? '') : 0];
   return found ?? assert.fail(`${path} ${part}: no text`);
 }
@@ -111,7 +111,7 @@ async function assertSavedAgain(lead: Visitor, clerk: Visitor, texts: readonly T
     const { kind, path } = text;
     if (kind === 'post') await resubmit(lead, `${path}/modifier`, 'bodyFr');
     if (kind === 'section') {
-      const id = (await proseOf(lead, text)).parentNode?.getAttribute('aria-labelledby');
+      const id = (await proseOf(lead, text)).closest('section')?.getAttribute('aria-labelledby');
       await resubmit(lead, `/territoire/pages/territoire/sections/${id}`, 'textFr');
       await publishPage(lead, '/territoire/pages/territoire');
     }
