@@ -4,10 +4,12 @@ import { toCsv } from '#kit/formats/csv.ts';
 import { listedNames, saveForm } from '../../../test/harness/actor-steps.ts';
 import { airtableExport, airtableWithProspects } from '../../../test/harness/airtable-export.ts';
 import { caseBytes } from '../../../test/harness/cases.ts';
-import { sendFacts } from '../../../test/harness/fact-steps.ts';
+import { importFacts, sendFacts } from '../../../test/harness/fact-steps.ts';
 import { beginImport, checkColumns, confirmImport, sendOwnFile } from '../../../test/harness/import-steps.ts';
-import { storedRows } from '../../../test/harness/stored.ts';
-import { rowsOf } from '../../../test/harness/table-steps.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
+import { storedRow, storedRows } from '../../../test/harness/stored.ts';
+import { rowsOf, save } from '../../../test/harness/table-steps.ts';
+import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { readContacts } from '../contacts/queries.ts';
 import { visibilities } from '../core/visibility.rules.ts';
@@ -218,3 +220,29 @@ onPeople(
     );
   },
 );
+
+onPeople('what the team hid or archived stays so when an undone import is made again', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const list = 'Nom;Type;Incubateur\nAlvea;Start-up;Couvarium\nBorel;Start-up;Nidalys\nCirra;Start-up;';
+  const names = async (): Promise<string[]> => (await listedNames(world.visitor())).sort();
+  const undo = (done: SeenPage): Promise<SeenPage> => lead.submit(done, importStepsWords.undo.fr);
+  await undo(await importOwn(lead, list, { visibility: 'team' }));
+  const first = await importOwn(lead, list);
+  assert.deepEqual(await names(), ['Alvea', 'Borel', 'Cirra', 'Couvarium', 'Nidalys']);
+  for (const name of ['Alvea', 'Nidalys'])
+    await save(lead, [(await rowsOf(lead, `q=${name}`))[0], { visibility: visibilities.team.fr }]);
+  await lead.post('/acteurs/cirra/archiver', { reason: 'Erreur' });
+  await undo(first);
+  // The history of changes is deleted after some months.
+  await sqlOn(world, 'delete from register.change');
+
+  const preview = await checkColumns(lead, await sendOwnFile(lead, list));
+  assert.ok(sentenceOf(preview).split(';')[1]?.includes(publicationWords.organisations.fr(1)));
+  const second = await confirmImport(lead, preview);
+  assert.deepEqual(await names(), ['Borel']);
+  await undo(second);
+  const rounds = ['Alvea', 'Borel', 'Cirra'].map((name) => `${name};Levée;2024;2000000`);
+  await importFacts(lead, ['Entreprise;Fait;Date;Valeur', ...rounds].join('\n'), { newCompanies: 'public' });
+  assert.deepEqual(await names(), ['Borel']);
+  await storedRow(world, 'register.actor', { slug: 'alvea', state: 'listed', visibility: 'team' });
+});

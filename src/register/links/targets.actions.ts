@@ -11,6 +11,7 @@ import {
   type ValuesOrigin,
 } from '../actors/values.actions.ts';
 import { shownColumns } from '../actors/values.rules.ts';
+import { stayingTeamOnly } from '../actors/withdrawn.queries.ts';
 import { newSlug } from '../core/actor.rules.ts';
 import { countingKey } from '../core/counting.rules.ts';
 import { type Visibility, visibilityKey } from '../core/visibility.rules.ts';
@@ -61,11 +62,16 @@ export async function storeTargets(
     }));
   const again = actors.filter((one) => one.withdrawnId);
   const againIds = again.map(({ id }) => id);
+  const hidden = await stayingTeamOnly(tx, againIds);
   await storeActors(tx, territoryId, fresh);
   await listAgain(tx, againIds);
   await storeVisibility(
     tx,
-    again.map(({ id, visibility }) => ({ actorId: id, key: visibilityKey, value: visibility })),
+    again.map(({ id, visibility }) => ({
+      actorId: id,
+      key: visibilityKey,
+      value: hidden.has(id) ? 'team' : visibility,
+    })),
     origin.at,
   );
   await storeValues(

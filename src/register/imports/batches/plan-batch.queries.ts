@@ -44,7 +44,7 @@ import { type FilledColumn, filledColumns, lastFillingLines, withOwnValues } fro
 import { withFigures } from '../plan-figures.rules.ts';
 import { type MatchedRow, type PlannedRow, planRows, storedIds } from '../plan-import.rules.ts';
 import { earlierFigures, earlierValueIds, withOutdatedFigures } from '../versions/queries.ts';
-import { withStillPublic } from '../visibility/queries.ts';
+import { withStillPublic, withStillTeamOnly } from '../visibility/queries.ts';
 import { GivenByRows, type GivenTo, type StandingFigure } from './given.rules.ts';
 import type { IdentifiedRows, PlannedImport } from './identify.queries.ts';
 import { inRowBatches } from './limits.rules.ts';
@@ -141,6 +141,7 @@ async function planBatch(
   if (isOwnFile(one) || earlier.size > 0)
     rows = await withOwnNews(ctx, rows, { ...planning, standing, earlier });
   rows = await keepConfidential(ctx, planning, rows, ids);
+  rows = await withStillTeamOnly(ctx, rows);
   if (!isExport(one, columns)) rows = await withStillPublic(ctx, rows, columns);
   const exported = new Set(matched.flatMap(({ row }) => (row.exportEdits ? row.line : [])));
   const isGuarded = ({ line }: PlannedRow): boolean => !exported.has(line) && !ticked.replaced?.has(line);

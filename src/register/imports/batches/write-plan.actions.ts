@@ -174,7 +174,7 @@ function countingEdits({ rows, listedAgain }: PlacedRows): FieldEdit[] {
   return [...values].map(([actorId, value]) => ({ actorId, key: countingKey, value }));
 }
 
-/** An actor that comes back after its import was undone is new again: this file decides who sees it. */
+/** An actor that comes back is team-only if its row is: the file says so, or the team had hidden it. */
 function visibilitiesAgain({ rows, listedAgain }: PlacedRows): FieldEdit[] {
   const hidden = new Set(rows.filter(isTeamOnly).map((row) => row.actor));
   return listedAgain.map((actorId) => ({

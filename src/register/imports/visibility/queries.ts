@@ -1,9 +1,10 @@
 import { sql } from 'kysely';
 import { among } from '#kit/db/parameters.ts';
+import { stayingTeamOnly } from '../../actors/withdrawn.queries.ts';
 import type { Reader } from '../../core/territory.queries.ts';
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
 import { type PlannedRow, storedIds } from '../plan-import.rules.ts';
-import { rowVisibility } from './rules.ts';
+import { isTeamOnly, rowVisibility } from './rules.ts';
 
 /** Warns on the rows that the file marks as team-only, and whose organisation is public already. */
 export async function withStillPublic(
@@ -20,5 +21,19 @@ export async function withStillPublic(
   const staying = new Set(marked.filter(({ actor }) => publicIds.has(actor ?? '')));
   return rows.map((row) =>
     staying.has(row) ? { ...row, remarks: [...row.remarks, { code: 'STAYS_PUBLIC' }] } : row,
+  );
+}
+
+/** Marks as team-only the rows that bring back an organisation which the team had hidden. */
+export async function withStillTeamOnly(
+  ctx: Reader,
+  rows: readonly PlannedRow[],
+): Promise<readonly PlannedRow[]> {
+  const isListed = (row: PlannedRow): boolean => row.outcome === 'created' && !isTeamOnly(row);
+  const hidden = await stayingTeamOnly(ctx.db, storedIds(rows.filter(isListed)));
+  return rows.map((row) =>
+    isListed(row) && hidden.has(row.actor ?? '')
+      ? { ...row, remarks: [...row.remarks, { code: 'TEAM_ONLY' }] }
+      : row,
   );
 }
