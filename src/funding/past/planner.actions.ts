@@ -34,7 +34,13 @@ import {
 import { moveWords, paymentNotes, rowFaults } from './messages.ts';
 import { datedPayments, statedPayments } from './payments.actions.ts';
 import { awardQuestions, type LikeAnswer, rowQuestions } from './questions.messages.ts';
-import { confirmedInstrument, otherCurrencyOf, type ReadRows } from './rows.actions.ts';
+import {
+  askSeparate,
+  confirmedInstrument,
+  differInCell,
+  otherCurrencyOf,
+  type ReadRows,
+} from './rows.actions.ts';
 import {
   type AwardRow,
   type EarlierImport,
@@ -285,7 +291,7 @@ class Planner {
 
   #recognise(row: AwardRow): boolean {
     const candidates = this.#candidates(row).toSorted((a, b) => a.rows.length - b.rows.length);
-    const known = candidates.find((one) => isSame(row, one));
+    const known = candidates.find((one) => isSame(row, one) && !this.#isSeparate(row, one));
     if (known) this.#keep(row, known);
     return known !== undefined;
   }
@@ -300,8 +306,23 @@ class Planner {
     );
   }
 
+  /**
+   * Asks about a row that would be a repeat of this award's rows, although one of its cells differs. Rows with one key were asked about
+   * when they were read; these are equal only once their names are matched. While the question is open they count as separate.
+   */
+  #isSeparate(row: AwardRow, known: KnownAward): boolean {
+    const { ask, choices } = this.#file;
+    const equal = known.rows.filter((one) => one.day === row.day && one.cents === row.cents);
+    const [first] = equal;
+    if (!first || row.notMade !== null || !isSame(row, known)) return false;
+    const stated = known.rows.flatMap((one) => one.payments);
+    if (!row.payments.every((one) => stated.some((other) => isSamePayment(one, other)))) return false;
+    if (equal.some((one) => one.key === row.key || !differInCell(row, one, choices))) return false;
+    return askSeparate(ask, rowQuestions.twins, first, [first, row]) !== 'same';
+  }
+
   #place(row: AwardRow): void {
-    const candidates = this.#candidates(row);
+    const candidates = this.#candidates(row).filter((one) => !this.#isSeparate(row, one));
     const decided = candidates.find((one) => wasDecidedHere(row, one));
     if (decided) {
       this.#keep(row, decided);

@@ -487,6 +487,25 @@ test('equal awards come in through a question', async () => {
   ]);
 });
 
+test('equal awards under two spellings of a name are asked about if another cell differs', async () => {
+  const file = (postcode: string): string =>
+    list(
+      ';Code postal',
+      'Association Amis du Verger;Essai;5000;14/03/2024;38000',
+      `Amis du Verger;Essai;5000;14/03/2024;${postcode}`,
+    );
+  const count = async (answers: Answers, books?: Partial<Books>): Promise<number> =>
+    (await tried(file('38100'), answers, books)).items.length;
+  assert.deepEqual(await resultOf(file('38100')), ['? twins']);
+  assert.equal(await count({ twins: 'separate' }), 2);
+  assert.equal(await count({ twins: 'same' }), 1);
+  const awards = ['A1', 'A2'].map((id) => ({ ...recordedAward('Amis du Verger', storedWords.act), id }));
+  assert.equal(await count({ twins: 'separate' }, { awards: awards.slice(1) }), 1);
+  assert.equal(await count({ twins: 'separate' }, { awards }), 0);
+  for (const postcode of ['38000', ''])
+    assert.deepEqual(await resultOf(file(postcode)), ['Association +5000 2024-03-14']);
+});
+
 test('many awards of one beneficiary and purpose raise one question', async () => {
   const file = list('', ...Array.from({ length: 1200 }, (_, rank) => `Alpha;Essai;${rank + 1} €;14/03/2024`));
   assert.deepEqual(await resultOf(file), ['? alike']);

@@ -302,6 +302,26 @@ function hasRepeat(rows: readonly AwardRow[]): boolean {
   });
 }
 
+/** Asks once for the file whether such rows are separate awards, or about this group if the person prefers. */
+export function askSeparate(
+  ask: ImportFile['ask'],
+  question: ImportQuestion,
+  first: AwardRow,
+  group: readonly AwardRow[],
+): string | undefined {
+  const forAll = ask(question, `${first.beneficiary} (${first.purpose})`);
+  const lines = group.map((row) => row.line);
+  return forAll === 'each' ? ask(rowQuestions.equalRows(first, lines)) : forAll;
+}
+
+/** Whether two rows fill a column differently, apart from their payments and the spelling of the name. */
+export function differInCell(one: AwardRow, other: AwardRow, { columns }: Choices): boolean {
+  return columns.some(({ field, index }) => {
+    const [own, theirs] = [one, other].map((row) => textsOf(row, [index]));
+    return field !== 'beneficiary' && !paymentFields.includes(field) && own && theirs && own !== theirs;
+  });
+}
+
 /** Rows that state equal awards each get an identifier, if the person says that they are separate. */
 function withEqualApart(read: ReadRows, { choices, ask }: ImportFile): void {
   const separate = (
@@ -318,17 +338,7 @@ function withEqualApart(read: ReadRows, { choices, ask }: ImportFile): void {
     ).values()) {
       const [first] = group;
       if (!first || new Set(group.map(idOf)).size < 2 || !hasRepeat(group)) continue;
-      const forAll = ask(question, `${first.beneficiary} (${first.purpose})`);
-      const answer =
-        forAll === 'each'
-          ? ask(
-              rowQuestions.equalRows(
-                first,
-                group.map((row) => row.line),
-              ),
-            )
-          : forAll;
-      if (answer === 'separate')
+      if (askSeparate(ask, question, first, group) === 'separate')
         for (const row of group) read.set(row.cells, { ...row, rowId: sha256(`${row.rowId}\n${idOf(row)}`) });
     }
   };
