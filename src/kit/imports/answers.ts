@@ -52,20 +52,27 @@ export function sentColumns(
 ): ColumnChoice[] {
   return headingsOf(sheet, headerLine).map((heading, index) => {
     const field = fieldOf(target, { field: form.text(`c${index}`) })?.name ?? null;
-    const dateOrder = (['day-first', 'month-first'] as const).find((one) => one === form.text(`d${index}`));
-    const keep = (form.text('filterColumn') === String(index) && form.text('filterValues')) || undefined;
-    const stated = withUnit(target, sheet, headerLine, { index, heading, field, dateOrder, keep });
-    if (stated.power === undefined) return stated;
-    const sentPower = unitPowers.find((one) => String(one) === form.text(`u${index}`));
-    const power = sentPower ?? stated.power;
-    const code = form.text(`m${index}`);
-    const currency = stated.currency !== undefined && isCurrency(code) ? code : stated.currency;
-    const unitGiven = power !== stated.power || currency !== stated.currency;
-    const { implausiblePower, ...settled } = { ...stated, power, currency, unitGiven };
-    if (implausiblePower === undefined) return settled;
-    if (sentPower === undefined) return { ...settled, implausiblePower };
-    return { ...settled, unitGiven: true };
+    return withSentReading(withUnit(target, sheet, headerLine, { index, heading, field }), form);
   });
+}
+
+/** A column with the order of dates, the filter, the unit and the currency that a form sends for it. What it leaves out stays. */
+export function withSentReading(column: ColumnChoice, form: Form): ColumnChoice {
+  const { index } = column;
+  const dateOrder =
+    (['day-first', 'month-first'] as const).find((one) => one === form.text(`d${index}`)) ?? column.dateOrder;
+  const sentKeep = (form.text('filterColumn') === String(index) && form.text('filterValues')) || undefined;
+  const stated = { ...column, dateOrder, keep: 'filterColumn' in form.values ? sentKeep : column.keep };
+  if (stated.power === undefined) return stated;
+  const sentPower = unitPowers.find((one) => String(one) === form.text(`u${index}`));
+  const power = sentPower ?? stated.power;
+  const code = form.text(`m${index}`);
+  const currency = stated.currency !== undefined && isCurrency(code) ? code : stated.currency;
+  const unitGiven = Boolean(stated.unitGiven) || power !== stated.power || currency !== stated.currency;
+  const { implausiblePower, ...settled } = { ...stated, power, currency, unitGiven };
+  if (implausiblePower === undefined) return settled;
+  if (sentPower === undefined) return { ...settled, implausiblePower };
+  return { ...settled, unitGiven: true };
 }
 
 /** What every target needs settled: one column for each field, and a unit and a currency for each amount. */

@@ -45,7 +45,11 @@ export interface ReadDraft {
 const likenessMin = 0.6;
 
 /** The sheet and the header's line that the form or the address asks for. The line belongs to the sheet on which it was chosen. */
-function askedReading(visit: Visit, made: Choices | null, form?: Form): { sheet?: string; line?: number } {
+export function askedReading(
+  visit: Visit,
+  made: Choices | null,
+  form?: Form,
+): { sheet?: string; line?: number } {
   const asked = (name: string): string | undefined =>
     form ? form.values[name] : (visit.url.searchParams.get(name) ?? undefined);
   const sheet = asked('feuille') ?? made?.sheet;

@@ -6,7 +6,7 @@ import { sheetFaultSentence } from '../tables/messages.ts';
 import type { SheetHead } from '../tables/read-sheets.ts';
 import { SheetFault } from '../tables/sheet.ts';
 import { storeSheetRows } from '../tables/stored-rows.ts';
-import { type ChoiceFault, choiceFaults, questionFault, valueField } from './answers.ts';
+import { type ChoiceFault, choiceFaults, questionFault, valueField, withSentReading } from './answers.ts';
 import {
   askDoubledColumns,
   askEmptyColumns,
@@ -121,11 +121,11 @@ async function settledFields(
     titles,
     ask,
     guessed,
-  }).map((column) =>
-    column.field === choices.columns[column.index]?.field
-      ? column
-      : withUnit(target, sheet, headerLine, column),
-  );
+  }).map((column) => {
+    if (column.field === choices.columns[column.index]?.field) return column;
+    const stated = withUnit(target, sheet, headerLine, column);
+    return form && skipsPage(form) ? withSentReading(stated, form) : stated;
+  });
   return markPacificFrancs(target, withStatedYears(target, columns, titles), rows);
 }
 
@@ -157,10 +157,15 @@ function formFaults(
 }
 
 export async function reviewChoices(
-  { target, sheet, choices: chosen }: Pick<Review, 'target' | 'sheet' | 'choices'>,
+  { target, sheet, choices: given }: Pick<Review, 'target' | 'sheet' | 'choices'>,
   read: () => Promise<ChosenRows>,
   { form, made, earlier = [], carried }: Given,
 ): Promise<Review> {
+  // A post may answer about a column without naming any column's field.
+  const chosen =
+    form && !hasColumns(form)
+      ? { ...given, columns: given.columns.map((column) => withSentReading(column, form)) }
+      : given;
   const [all, faults] = await rowsOrFault(read);
   const rows = chosen.columns.some((one) => one.keep) ? await all.where(rowFilter(chosen.columns)) : all;
   if (all.length > 0 && rows.length === 0)

@@ -9,9 +9,11 @@ import { csvDownload } from '#kit/http/answers.ts';
 import type { Form } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { sentColumns } from '#kit/imports/answers.ts';
+import { askedReading } from '#kit/imports/draft.ts';
 import { FoldedRows, rowsInSight } from '#kit/imports/folded-rows.tsx';
 import { shownField, skipsPage } from '#kit/imports/questions.ts';
-import { answeredChoices } from '#kit/imports/review.ts';
+import { answeredChoices, hasColumns } from '#kit/imports/review.ts';
 import { progressField } from '#kit/jobs/job-request.ts';
 import { reportProgress, takeTurn } from '#kit/jobs/progress.ts';
 import { sheetKindOf, tableExtensions, tableUpload } from '#kit/tables/upload.ts';
@@ -121,15 +123,22 @@ export const uploadForm: ActScreens = actScreens({
   files: { ...tableUpload, maxCount: 1 },
 });
 
-/** Previews a new file as its headings suggest. Answers the address of the preview, or of the page that asks what is in doubt. */
+/** Previews a new file as the post says, or else as its headings suggest. Answers the address of the preview, or of the page that asks what is in doubt. */
 async function firstPreview(visit: Visit, id: string, form: Form): Promise<string | Response> {
   const confidential = form.text('confidential') ? 'yes' : '';
   const { ctx, viewer } = visit;
   const draft = found(await findImport(ctx.db, viewer.acting?.organisationId ?? '', id));
-  const { sheet, choices: proposed } = proposeChoices(factsTarget, draft.seen.sheets);
+  const asked = askedReading(visit, null, form);
+  const { sheet, choices: proposed } = proposeChoices(factsTarget, draft.seen.sheets, {
+    sheet: asked.sheet,
+    headerLine: asked.line,
+  });
   await takeTurn(ctx, { rows: sheet.rowCount });
   const choices = firstFactsChoices(await actorsTargetOf(ctx), sheet, proposed);
-  const file = { target: factsTarget, sheet, choices: { ...choices, answers: { confidential } } };
+  const columns = hasColumns(form)
+    ? sentColumns(factsTarget, sheet, choices.headerLine, form)
+    : choices.columns;
+  const file = { target: factsTarget, sheet, choices: { ...choices, columns, answers: { confidential } } };
   const review = await reviewOf(visit, draft, file, { form, earlier: await earlierChoices(ctx, draft) });
   if (faultsOf(review).length === 0) {
     await previewFacts(ctx, viewer, id, answeredChoices(review), review.rows);

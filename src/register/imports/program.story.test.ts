@@ -80,3 +80,19 @@ onPeople('a program is told what to answer, and its accounts stay confidential',
   });
   assert.deepEqual(await openQuestions(dues), ['paid: yes no']);
 });
+
+onPeople('a program answers about a unit without naming the columns', async (world) => {
+  const lead = await leadInGrenoble(world);
+  await postList(lead, list);
+  const rounds =
+    'Entreprise;Tour;Date;Montant\nAlvor;Seed;2024;7654,5\nCorvane;Seed;2024;3\nCorvane;Série A;2025;9';
+  assert.deepEqual(await openQuestions(await upload(lead, factsPath, rounds, someSource)), ['u3: 0 3 6 9']);
+  const filter = { filterColumn: '0', filterValues: 'Alvor' };
+  const answered = await upload(lead, factsPath, rounds, { ...someSource, ...filter, u3: '3' });
+  await lead.post(answered.headers.get('location') ?? assert.fail(await answered.text()), { act: 'apply' });
+  assert.deepEqual((await published(world)).amounts, ['7654500']);
+  assert.equal(
+    (await storedRows(world, 'register.company_fact')).filter(({ type }) => type === 'round').length,
+    1,
+  );
+});
