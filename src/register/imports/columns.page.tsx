@@ -172,8 +172,19 @@ async function shownReview(
   return differs ? reviewOf(visit, one, file, { ...given, carried }, rows) : review;
 }
 
+interface SuggestedFile {
+  readonly file: ChosenFile;
+  readonly follows?: EarlierChoices;
+  /** Its rows, if they were read for the suggestion. */
+  readonly rows?: Promise<ChosenRows>;
+}
+
 /** A new list of organisations, with private columns suggested for what no field keeps. */
-async function firstReview(visit: Visit, draft: Draft, file: ChosenFile, follows?: Choices): Promise<Review> {
+async function firstList(
+  visit: Visit,
+  draft: Draft,
+  { file, follows }: SuggestedFile,
+): Promise<SuggestedFile> {
   const { target } = file;
   const reading = rowsOfFile(visit.ctx, draft.one, target, file.choices);
   // The review says why the rows cannot be read.
@@ -194,7 +205,38 @@ async function firstReview(visit: Visit, draft: Draft, file: ChosenFile, follows
         slugs: (await actorIndex(visit.ctx)).slugs(),
       })
     : await proposeLinks(visit.ctx, suggested, rows, { target, follows });
-  return shownReview(visit, draft, { ...file, choices }, reading);
+  return { file: { ...file, choices }, follows, rows: reading };
+}
+
+/** The choices that the page opens with: as made, remembered or suggested. */
+async function suggestedFile(
+  visit: Visit,
+  draft: Draft,
+  target: ImportTarget,
+  asked: AskedReading,
+  isAskedConfidential: boolean,
+): Promise<SuggestedFile> {
+  const { one, actors, earlier, made } = draft;
+  const sheetName = asked.sheet ?? made?.sheet;
+  const headerLine = asked.headerLine || (made?.sheet === sheetName ? made?.headerLine : 0);
+  const reading = { sheet: sheetName, headerLine };
+  const { sheet, choices: proposed, follows } = proposeChoices(target, one.seen.sheets, reading, earlier);
+  const isMade =
+    made?.target === target.name && made.sheet === sheet.name && made.headerLine === proposed.headerLine;
+  const isConfidential =
+    isAskedConfidential || made?.answers['confidential'] || proposed.answers['confidential'];
+  const confidential = isConfidential ? 'yes' : '';
+  const first = target === factsTarget ? firstFactsChoices(actors, sheet, proposed, follows) : proposed;
+  const choices = isMade
+    ? { ...made, columns: made.columns.map((column) => column.undated ?? column) }
+    : { ...first, answers: { ...first.answers, confidential } };
+  const suggested = { file: { target, sheet, choices }, follows };
+  return isMade || target === factsTarget ? suggested : firstList(visit, draft, suggested);
+}
+
+async function targetOf(visit: Visit, draft: Draft, asked: string | null): Promise<ImportTarget | 'people'> {
+  const named = asked || draft.made?.target;
+  return [draft.actors, factsTarget].find(({ name }) => name === named) ?? likeliestTarget(visit, draft);
 }
 
 /** What a post without the page leaves out is as the page would propose it, from this draft or from the list's last version. */
@@ -223,34 +265,17 @@ function unseenFaults({ questions }: Review): ChoiceFault[] {
 /** GET /acteurs/imports/:id/colonnes?contenu=&feuille=&entete=: every choice about a file, as made, remembered or suggested. */
 export const showColumns: Screen = async (visit) => {
   const draft = await ownDraft(visit);
-  const { one, actors, earlier, made } = draft;
+  const { one, made } = draft;
   if (!mayImport(one.state, 'judge')) return redirect(visit, `${importsPath}/${one.id}`);
   const query = visit.url.searchParams;
-  const named = query.get('contenu') ?? made?.target;
-  const target =
-    [actors, factsTarget].find(({ name }) => name === named) ?? (await likeliestTarget(visit, draft));
+  const target = await targetOf(visit, draft, query.get('contenu'));
   if (target === 'people') return peopleFilePage(visit, one);
-  const sheetName = query.get('feuille') ?? made?.sheet;
+  const sheet = query.get('feuille') ?? made?.sheet;
   // The header's line belongs to the sheet on which it was chosen.
-  const line = (query.get('depuis') ?? sheetName) === sheetName ? Number(query.get('entete')) : 0;
-  const asked: AskedReading = {
-    sheet: sheetName,
-    headerLine: line || (made?.sheet === sheetName ? made?.headerLine : 0),
-  };
-  const { sheet, choices: proposed, follows } = proposeChoices(target, one.seen.sheets, asked, earlier);
-  const isMade =
-    made?.target === target.name && made.sheet === sheet.name && made.headerLine === proposed.headerLine;
-  const isConfidential =
-    query.has('confidentiel') || made?.answers['confidential'] || proposed.answers['confidential'];
-  const confidential = isConfidential ? 'yes' : '';
-  const first = target === factsTarget ? firstFactsChoices(actors, sheet, proposed, follows) : proposed;
-  const choices = isMade
-    ? { ...made, columns: made.columns.map((column) => column.undated ?? column) }
-    : { ...first, answers: { ...first.answers, confidential } };
-  const file = { target, sheet, choices };
-  const review = await (isMade || target === factsTarget
-    ? shownReview(visit, draft, file)
-    : firstReview(visit, draft, file, follows));
+  const headerLine = (query.get('depuis') ?? sheet) === sheet ? Number(query.get('entete')) : 0;
+  const asked = { sheet, headerLine };
+  const { file, follows, rows } = await suggestedFile(visit, draft, target, asked, query.has('confidentiel'));
+  const review = await shownReview(visit, draft, file, rows);
   return draw(visit, draft, review, { faults: query.has('questions') ? faultsOf(review) : [], follows });
 };
 
@@ -272,7 +297,9 @@ export const postColumns: Screen = async (visit) => {
   const { one, actors, earlier } = draft;
   if (one.seen.sheets.length === 0) return redirect(visit, `${importsPath}/${one.id}`);
   const form = await visit.form();
-  const target = form.text('contenu') === factsTarget.name ? factsTarget : actors;
+  const named = form.text('contenu') || (hasColumns(form) ? actors.name : null);
+  const target = await targetOf(visit, draft, named);
+  if (target === 'people') return peopleFilePage(visit, one, 422);
   const sheetName = form.text('feuille');
   const sentLine = form.text(firstRowField) === 'data' ? noHeader : Number(form.text('entete'));
   const line = (form.text('depuis') || sheetName) === sheetName ? sentLine : 0;
@@ -289,12 +316,15 @@ export const postColumns: Screen = async (visit) => {
     if (form.text('confidential')) query.set('confidentiel', 'yes');
     return redirect(visit, `${importsPath}/${one.id}/colonnes?${query}`);
   }
-  const choices = {
-    ...proposed,
-    columns: sentColumns(target, sheet, proposed.headerLine, form),
-    answers: answersOf(target, form),
-  };
-  const file = { target, sheet, choices };
+  const asked = { sheet: sheetName || undefined, headerLine: line };
+  const chosen = hasColumns(form)
+    ? {
+        target,
+        sheet,
+        choices: { ...proposed, columns: sentColumns(target, sheet, proposed.headerLine, form) },
+      }
+    : (await suggestedFile(visit, draft, target, asked, false)).file;
+  const file = { ...chosen, choices: { ...chosen.choices, answers: answersOf(target, form) } };
   const review = await (skipsPage(form)
     ? postedReview(visit, draft, file, form)
     : reviewOf(visit, one, file, { form, earlier }));

@@ -1,8 +1,14 @@
 import assert from 'node:assert/strict';
 import { listedNames } from '../../../test/harness/actor-steps.ts';
-import { checkColumns, confirmImport, sendOwnFile, someSource } from '../../../test/harness/import-steps.ts';
+import {
+  checkColumns,
+  confirmImport,
+  sendOwnFile,
+  settled,
+  someSource,
+} from '../../../test/harness/import-steps.ts';
 import { leadInGrenoble } from '../../../test/harness/list-versions.ts';
-import { storedRows } from '../../../test/harness/stored.ts';
+import { storedRow, storedRows } from '../../../test/harness/stored.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 
@@ -47,6 +53,12 @@ for (const [way, importList] of Object.entries({
   'by the page': async (lead: Visitor) =>
     confirmImport(lead, await checkColumns(lead, await sendOwnFile(lead, list))),
   'as a program posts it': (lead: Visitor) => postList(lead, list),
+  'by an empty post': async (lead: Visitor) => {
+    const { action } = (await sendOwnFile(lead, list)).form('Aperçu');
+    const preview = await lead.post(action, {});
+    const difference = preview.root.querySelector('[name=difference]')?.getAttribute('value') ?? '';
+    await settled(lead, await lead.post(`${preview.path}/application`, { difference }));
+  },
 }))
   onPeople(`a list imported ${way} publishes no prospect, no unplaced row and no turnover`, async (world) => {
     await importList(await leadInGrenoble(world));
@@ -96,3 +108,17 @@ onPeople('a program answers about a unit without naming the columns', async (wor
     1,
   );
 });
+
+onPeople(
+  'an empty post keeps the private columns that the page suggests, and refuses people',
+  async (world) => {
+    const lead = await leadInGrenoble(world);
+    const { action } = (await sendOwnFile(lead, 'Nom;Ville;Remarque\nAlvor;Grenoble;À rappeler')).form(
+      'Aperçu',
+    );
+    await confirmImport(lead, await lead.post(action, {}));
+    await storedRow(world, 'register.own_column', { name_fr: 'Remarque', public: false });
+    const people = await sendOwnFile(lead, 'Prénom;Nom;E-mail\nCamille;Durel;camille@exemple.invalid');
+    assert.equal((await lead.post(people.path.replace(/\?.*/, ''), {})).status, 422);
+  },
+);

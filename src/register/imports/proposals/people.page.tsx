@@ -22,10 +22,11 @@ const words = {
   },
 } as const;
 
-export function peopleFilePage(visit: Visit, one: ImportNow): Response {
+export function peopleFilePage(visit: Visit, one: ImportNow, status = 200): Response {
   const w = inLang(words, visit.lang);
   return page(visit, {
     title: w.title,
+    status,
     heading: { kicker: `${importWords.number[visit.lang](one.number)}, ${one.source.title}` },
     crumbs: importCrumbs(visit),
     body: (
