@@ -30,6 +30,8 @@ import type { PlannedRow } from './plan-import.rules.ts';
 import { storeJudged } from './preview.actions.ts';
 import { holdImport, type ImportNow } from './queries.ts';
 import { discardFile } from './upload.actions.ts';
+import { publishesTags } from './visibility/rules.ts';
+import { setTagsPublic, withTagsChecked } from './visibility/tags.actions.ts';
 
 export type ApplyRefusal =
   Repeated | DuesRefusal | 'NOT_A_DRAFT' | 'NOT_JUDGED' | 'REGISTER_MOVED' | 'NOTHING_TO_IMPORT';
@@ -54,13 +56,13 @@ export async function applyImport(
   const { acting } = viewer;
   if (acting === null || !may(viewer, importPermissions, 'import.keep')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  let duesEvents: JournalEvent[] = [];
+  let others: JournalEvent[] = [];
   const done = await runAction<OutcomeCounts, ApplyRefusal>(ctx, {
     allowed: those(importPermissions, 'import.keep'),
     once: given.once,
     isLong: true,
     events: (counts) => [
-      ...duesEvents,
+      ...others,
       { event: 'import.applied', subject: `register/import/${given.id}`, data: { ...counts } },
     ],
     work: async (tx) => {
@@ -77,11 +79,13 @@ export async function applyImport(
       const duesCount = dues.value?.items.length ?? 0;
       const refusesMail = ({ remarks }: PlannedRow): boolean =>
         remarks.some(({ code }) => code === 'MAIL_REFUSED');
-      const isEmpty = plan.counts.created + plan.counts.updated + duesCount === 0;
+      const chosen = present(held.judged, 'a plan comes from chosen columns');
+      const checked = await withTagsChecked(tx, ctx, held, chosen);
+      const isEmpty = plan.counts.created + plan.counts.updated + duesCount === 0 && !publishesTags(checked);
       if (isEmpty && !plan.rows.some(refusesMail) && !(await hasBenchmark(tx, held.id)))
         return refuse('NOTHING_TO_IMPORT');
-      const chosen = present(held.judged, 'a plan comes from chosen columns');
-      const columns = await createOwn(tx, ctx, chosen.columns, plan.rows, { acting, at });
+      others = await setTagsPublic(tx, ctx, held, checked, true);
+      const columns = await createOwn(tx, ctx, checked, plan.rows, { acting, at });
       const writer = { ...(await openWriter(tx, { ctx, viewer })), isSilent: true };
       const { sourceId, idOf } = await writePlan(writer, {
         held,
@@ -93,7 +97,7 @@ export async function applyImport(
       });
       await citeListAmounts(tx, held.id, plan.rows, chosen.columns, idOf);
       if (dues.value) await storeDues(tx, ctx, held.id, dues.value, idOf);
-      if (duesCount > 0) duesEvents = [{ event: 'memberships.changed', subject: 'register/memberships' }];
+      if (duesCount > 0) others.push({ event: 'memberships.changed', subject: 'register/memberships' });
       if (given.apart?.size) await storeKeptApart(tx, ctx, held.id, { at, mandateId: acting.id });
       await storeJudged(tx, held.id, { ...chosen, columns });
       await settleImport(tx, held.id, plan.counts, sourceId, acting.id, at);

@@ -79,11 +79,12 @@ export async function leftOverColumns(ctx: Reader): Promise<string[]> {
   return rows.map(({ key }) => key);
 }
 
-/** The keys of the columns that were created public, for a public list's tags. */
+/** The keys of the columns that an import made public, for a public list's tags. */
 export async function publishedTagColumns(ctx: Reader): Promise<string[]> {
   const { rows } = await sql<{ key: string }>`
     select distinct one #>> '{own,key}' as key from register.import as i, jsonb_array_elements(i.columns) as one
-    where i.organisation_id = ${territoryOf(ctx)} and i.state in ('applied', 'undone') and one #>> '{own,isPublic}' = 'true'`.execute(
+    where i.organisation_id = ${territoryOf(ctx)} and i.state in ('applied', 'undone')
+      and (one #>> '{own,isPublic}' = 'true' or (i.state = 'applied' and one #>> '{own,becomesPublic}' = 'true'))`.execute(
     ctx.db,
   );
   return rows.map(({ key }) => key);

@@ -60,6 +60,7 @@ import { askReplaced } from './versions/question.page.ts';
 import { correctedList, replacesField } from './versions/replaced.rules.ts';
 import { askVisibility } from './visibility/questions.rules.ts';
 import { citesPublicSource } from './visibility/rules.ts';
+import { privateTagsNotices, withEarlierTags } from './visibility/tags.page.tsx';
 
 interface Draft {
   readonly one: ImportNow;
@@ -125,7 +126,11 @@ async function reviewList(
     file.target === factsTarget
       ? await askAboutFacts(read, thisYear(ctx), await actorFinder(ctx), !form, await townContext(ctx))
       : undefined;
-  const review = await askReplaced(ctx, one, facts ?? (await askLaterRefusals(ctx, read)));
+  const review = await askReplaced(
+    ctx,
+    one,
+    facts ?? (await withEarlierTags(ctx, one, await askLaterRefusals(ctx, read))),
+  );
   if (!facts) {
     await askWhoCounts(review);
     askLinkTargets(review);
@@ -395,6 +400,7 @@ async function draw(
         <SameFile visit={visit} before={await importOfFile(visit.ctx, one.territoryId, one.fileSha256)} />
         {await perimeterOffer(visit, one.id)}
         <FileNotes visit={visit} seen={one.seen} />
+        {await privateTagsNotices(visit, one, view)}
         {notes.map((note) => (
           <Notice key={note.en} kind="info" text={note[lang]} />
         ))}

@@ -32,6 +32,8 @@ import { type ImportNow, type ImportRow, listRemarkedRows } from './queries.ts';
 import { remarkWords } from './rows.messages.ts';
 import { importRefusals, importStepsWords } from './steps.messages.ts';
 import { abandonImport, undoImport } from './undo.actions.ts';
+import { publicationWords } from './visibility/messages.ts';
+import { publishesTags } from './visibility/rules.ts';
 
 const alertsMax = 200;
 
@@ -143,6 +145,7 @@ function confirmLabel({ lang }: Visit, { draft: { judged }, content, dues }: Pre
   }
   if (memberships > 0) return memberWords.importCount[lang](memberships) + note;
   if (content?.refusesMail) return refusalWords.record[lang];
+  if (!asks && publishesTags(judged?.columns ?? [])) return publicationWords.publishTags[lang];
   return asks ? w.confirmTicked : w.confirmCounts;
 }
 

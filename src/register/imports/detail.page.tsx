@@ -71,6 +71,7 @@ import { importRefusals, importStepsWords } from './steps.messages.ts';
 import { undoSection } from './undo/section.page.tsx';
 import { ListPublication } from './visibility/publication.component.tsx';
 import { readPublication } from './visibility/published.queries.ts';
+import { publishesTags } from './visibility/rules.ts';
 
 const pageSize = 50;
 
@@ -121,7 +122,8 @@ async function confirmation(visit: Visit, judged: Judged, preview: Preview): Pro
   const w = inLang(importStepsWords, visit.lang);
   const { created, updated, unchanged } = judged.counts;
   const noRow = created + updated === 0 && !preview.dues?.items.length && !preview.content?.refusesMail;
-  const nothing = noRow && !(await hasBenchmark(visit.ctx.db, preview.draft.id));
+  const nothing =
+    noRow && !publishesTags(judged.columns) && !(await hasBenchmark(visit.ctx.db, preview.draft.id));
   const why = isExport(preview.draft, judged.columns) ? summaryWords.unedited[visit.lang] : w.nothing;
   const hasForm = !nothing || preview.acceptable.length + preview.asked.length > 0;
   return (

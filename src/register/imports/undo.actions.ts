@@ -36,6 +36,7 @@ import { undoLaterMerges } from './undo/merges.actions.ts';
 import { keepIdentities } from './undo/removed.actions.ts';
 import { discardFile } from './upload.actions.ts';
 import { restoreValues } from './versions/actions.ts';
+import { setTagsPublic } from './visibility/tags.actions.ts';
 
 export type UndoRefusal = Repeated | 'NOT_APPLIED' | 'DECISIONS_REST_ON_IT';
 
@@ -82,6 +83,7 @@ export async function undoImport(
         if (!(await revertMemberships(tx, ctx, held.id)).ok) return refuse('DECISIONS_REST_ON_IT');
         others.push({ event: 'memberships.undone', subject: 'register/memberships' });
       }
+      others.push(...(await setTagsPublic(tx, ctx, held, held.judged?.columns ?? [], false)));
       const undone = await takeBack(ctx, writer, held, { acting, at });
       await markUndone(tx, held.id, acting.id, at);
       return ok(undone);

@@ -452,7 +452,13 @@ export interface MappedColumn {
    */
   readonly placeRole?: 'international' | 'area' | 'country' | 'fallback' | undefined;
   /** Set where it fills one of the territory's own columns. The key is null until the import creates it, private unless `isPublic`. */
-  readonly own?: { readonly type: FieldType; readonly key: string | null; readonly isPublic?: boolean };
+  readonly own?: {
+    readonly type: FieldType;
+    readonly key: string | null;
+    readonly isPublic?: boolean;
+    /** The column exists, and the import makes it public. */
+    readonly becomesPublic?: boolean;
+  };
   /** Set where it gives the row's membership, as this field of the import of members. Its own field is then null. */
   readonly dues?: string | undefined;
   /** The currency sign or percent sign of an own column of numbers. A new column has it in its name. */

@@ -6,8 +6,12 @@ import {
   judgeList,
   sendOwnFile,
 } from '../../../test/harness/import-steps.ts';
-import type { SeenPage } from '../../../test/harness/visitor.ts';
+import { undo } from '../../../test/harness/list-versions.ts';
+import { storedRow } from '../../../test/harness/stored.ts';
+import { rowsOf, save } from '../../../test/harness/table-steps.ts';
+import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
+import { publicationWords } from '../imports/visibility/messages.ts';
 
 const source = { url: 'https://annuaire.example/liste' };
 const list = `Nom;Description;Secteur;mots_clé_4;mot_clé_5
@@ -81,3 +85,54 @@ for (const origin of ['a private file', 'a public list whose tags the team keeps
     for (const query of ['q=deeptech', 'q=subscription', 'tag=deeptech'])
       assert.deepEqual(await found(world, query), [], query);
   });
+
+async function importOwn(
+  lead: Visitor,
+  text: string,
+  fields: Record<string, string> = {},
+): Promise<SeenPage> {
+  const answers = { kind: 'sme', replaces: 'none', ...fields };
+  return confirmImport(lead, await checkColumns(lead, await sendOwnFile(lead, text), answers));
+}
+
+for (const isUndone of [false, true])
+  onPeople(
+    `a private list${isUndone ? ' that was undone' : ''} publishes its tags once it cites its source`,
+    async (world) => {
+      const lead = await world.enter('mandate/territory-lead');
+      const own = await importOwn(lead, list, { c4: 'column:choice:new' });
+      if (isUndone) await undo(lead, own);
+      const columns = await beginImport(lead, list, { source });
+      assert.equal(columns.form('Aperçu').fields['tags'], 'public');
+      const preview = await checkColumns(lead, columns, { kind: 'sme', replaces: 'none' });
+      assert.match(
+        preview.root.querySelector('#publication')?.text.split(';')[0] ?? '',
+        /mots_clé_4.*mot_clé_5/,
+      );
+      const cited = await confirmImport(lead, preview);
+      assert.deepEqual(await found(world, 'tag=deeptech'), ['Algolab', 'Brume', 'Corail']);
+      const later = await importOwn(lead, 'Nom;mots_clé_4\nEstive;deep tech\n');
+      assert.deepEqual(await found(world, 'tag=deeptech'), ['Algolab', 'Brume', 'Corail']);
+      await undo(lead, later);
+      await undo(lead, cited);
+      await storedRow(world, 'register.own_column', { name_fr: 'mots_clé_4', public: false });
+    },
+  );
+
+onPeople(
+  'tags that the team typed, or that another file brought, keep their column private',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    await importOwn(lead, list, { c3: 'column:text:new', c4: 'column:text:new' });
+    await importOwn(lead, 'Nom;mots_clé_4\nEstive;impayés\n');
+    const columns = await beginImport(lead, list, { source });
+    columns.shows(publicationWords.tagsStayPrivate.fr('mots_clé_4'));
+    columns.lacks(publicationWords.tagsStayPrivate.fr('mot_clé_5'));
+    const preview = await checkColumns(lead, columns, { kind: 'sme', replaces: 'none' });
+    const { key } = await storedRow(world, 'register.own_column', { name_fr: 'mot_clé_5' });
+    await save(lead, [(await rowsOf(lead, 'q=Estive'))[0], { [String(key)]: 'litige' }]);
+    await confirmImport(lead, preview);
+    for (const name of ['mots_clé_4', 'mot_clé_5'])
+      await storedRow(world, 'register.own_column', { name_fr: name, public: false });
+  },
+);

@@ -40,6 +40,14 @@ export const publicationWords = {
     fr: (n: number) => counted(n, 'fr', 'colonne privée', 'colonnes privées'),
     en: (n: number) => counted(n, 'en', 'private column'),
   },
+  tagsStayPrivate: {
+    fr: (name: string) =>
+      `La colonne « ${name} » reste privée : elle contient des mots-clés qui ne viennent pas de ce fichier, ou votre équipe a choisi de ne pas la publier.`,
+    en: (name: string) =>
+      `The column “${name}” stays private: it holds tags that are not from this file, or your team chose not to publish it.`,
+  },
+  changeVisibility: { fr: 'Modifier sa visibilité', en: 'Change its visibility' },
+  publishTags: { fr: 'Rendre les mots-clés publics', en: 'Make the tags public' },
   facts: {
     fr: (n: number, types: string) => `${counted(n, 'fr', 'donnée')} (${types})`,
     en: (n: number, types: string) => `${counted(n, 'en', 'entry', 'entries')} (${types})`,

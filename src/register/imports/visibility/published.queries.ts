@@ -36,6 +36,7 @@ const unpublishedFields = /^(?:contact_|address$|postcode$|department$|slug$|ver
 
 function isPublic({ field, figure, own }: MappedColumn, fields: readonly Field[]): boolean {
   if (figure) return !figure.confidential;
+  if (own?.becomesPublic) return true;
   if (own)
     return own.key === null ? own.isPublic === true : fields.some((one) => one.key === own.key && one.public);
   return field !== null && !unpublishedFields.test(field);
@@ -146,7 +147,10 @@ export async function readPublication(
     madePublic: updates.find(({ kind, key }) => kind === 'edit' && key === visibilityKey)?.rows ?? 0,
     publicColumns,
     columns: publicColumns.filter(
-      (one) => filled.includes(one.index) || updates.some((update) => comesFrom(update, one)),
+      (one) =>
+        one.own?.becomesPublic ||
+        filled.includes(one.index) ||
+        updates.some((update) => comesFrom(update, one)),
     ),
     fields: names,
     citesSource: listed > 0 || updates.some(isCited),

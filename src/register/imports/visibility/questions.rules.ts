@@ -7,7 +7,7 @@ import { columnName } from '#kit/imports/answers.ts';
 import { mailRefusalField } from '#kit/imports/mail-refusals/columns.ts';
 import { type Ask, questionName } from '#kit/imports/questions.ts';
 import type { Review } from '#kit/imports/review.ts';
-import { type ColumnChoice, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
+import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import { chosenValue } from '#kit/imports/values.ts';
 import { isAccounts } from '../../figure-data/fact.rules.ts';
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
@@ -63,8 +63,8 @@ const words = {
   },
   tags: { fr: 'Qui peut voir les mots-clés de cette liste ?', en: 'Who can see this list’s tags?' },
   tagsHint: (headings: string): Said => ({
-    fr: `Colonnes à créer : ${headings}. Publics, ils servent à chercher et à filtrer dans l’annuaire.`,
-    en: `New columns: ${headings}. Public tags can be searched and filtered in the directory.`,
+    fr: `Colonnes : ${headings}. Publics, ils servent à chercher et à filtrer dans l’annuaire.`,
+    en: `Columns: ${headings}. Public tags can be searched and filtered in the directory.`,
   }),
   confidential: { fr: 'L’équipe seulement (confidentiel)', en: 'Only the team (confidential)' },
   published: { fr: 'Tout le monde (public)', en: 'Everyone (public)' },
@@ -161,8 +161,15 @@ function isNewTags({ heading, field }: Pick<ColumnChoice, 'heading' | 'field'>):
   return own?.key === null && holdsTags(heading, own.type);
 }
 
+/** Among a file's answers, the indexes of the columns whose existing private column of tags may become public. No form sets it. */
+export const earlierTagsField = 'earlierTags';
+
+function isEarlierTags({ index }: Pick<ColumnChoice, 'index'>, { answers }: Choices): boolean {
+  return answers[earlierTagsField]?.split(' ').includes(String(index)) ?? false;
+}
+
 function askTags({ choices, questions }: Review): void {
-  const columns = choices.columns.filter(isNewTags);
+  const columns = choices.columns.filter((one) => isNewTags(one) || isEarlierTags(one, choices));
   if (columns.length === 0) return;
   questions.ask({
     name: 'tags',
@@ -201,9 +208,10 @@ export function withVisibility(
   return columns.map((column) => {
     const { index, field, figure, own } = column;
     const chosen = choices.columns[index];
-    const isPublicTags = own && chosen && answers['tags'] === 'public' && isNewTags(chosen);
-    if (isPublicTags && answers['visibility'] !== `column-${index}`)
-      return { ...column, own: { ...own, isPublic: true } };
+    if (own && chosen && answers['tags'] === 'public' && answers['visibility'] !== `column-${index}`) {
+      if (isNewTags(chosen)) return { ...column, own: { ...own, isPublic: true } };
+      if (isEarlierTags(chosen, choices)) return { ...column, own: { ...own, becomesPublic: true } };
+    }
     const isAmount = isAccountsColumn(target, choices.columns[index] ?? { field: null });
     if (figure && isAmount && answers['accounts'] === 'confidential')
       return { ...column, figure: { ...figure, confidential: true } };

@@ -115,3 +115,8 @@ export function rowVisibility(columns: readonly MappedColumn[]): (cells: readonl
 export function isTeamOnly({ remarks }: { readonly remarks: readonly RowRemark[] }): boolean {
   return remarks.some(({ code }) => code === 'TEAM_ONLY');
 }
+
+/** Whether an import makes public a column of tags that exists already. */
+export function publishesTags(columns: readonly MappedColumn[]): boolean {
+  return columns.some(({ own }) => own?.becomesPublic);
+}
