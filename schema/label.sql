@@ -1454,6 +1454,13 @@ CREATE TABLE label.summary (
 );
 CREATE TRIGGER summary_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON label.summary FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
 
+CREATE TABLE label.talk (
+  candidature_id uuid NOT NULL,
+  slides jsonb NOT NULL,
+  PRIMARY KEY (candidature_id),
+  FOREIGN KEY (candidature_id) REFERENCES label.candidature(id)
+);
+
 CREATE TABLE label.territory_link (
   territory_id uuid NOT NULL,
   other_id uuid NOT NULL,

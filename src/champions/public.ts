@@ -26,5 +26,5 @@ export { followGoals } from './goals/queries.ts';
 export { leadingCompanies, networkCompanies } from './other-sites/queries.ts';
 export type { NetworkCompany } from './other-sites/rules.ts';
 export { ruleSetsUsing } from './rule-sets/queries.ts';
-export { readShowcase } from './showcase/queries.ts';
-export { isFictitiousName, shortened, withoutFictitiousMark } from './showcase/rules.ts';
+export { readChampions, readShowcase } from './showcase/queries.ts';
+export { type Champion, isFictitiousName, shortened, withoutFictitiousMark } from './showcase/rules.ts';

@@ -224,7 +224,13 @@ export { territoryWords } from './figures/territory-definitions.rules.ts';
 export { perimeterName } from './figures/territory-totals.rules.ts';
 export { asMinimum, latestTotal, sumSaid, sumShort, sumText, widelyKnown } from './figures/totals.rules.ts';
 export { type Finding, inBoth, sentenceOf } from './finding-model/finding.rules.ts';
-export { datedSource, itemsOf as findingItems, noteText, remarkText } from './finding-model/shown.rules.ts';
+export {
+  datedSource,
+  dotsOf,
+  itemsOf as findingItems,
+  noteText,
+  remarkText,
+} from './finding-model/shown.rules.ts';
 export { findingsPath, publicFindingPath } from './findings/kept.rules.ts';
 export { directoryChain } from './findings/proposals.queries.ts';
 export { keptFinding, keptFindings } from './findings/queries.ts';

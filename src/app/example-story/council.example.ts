@@ -21,7 +21,7 @@ import { readNoteFacts } from '#label/council-note/facts.queries.ts';
 import { findNote } from '#label/council-note/queries.ts';
 import type { SentNote } from '#label/council-note/rules.ts';
 import { rehearsalNoteId } from '#label/example/council-note.example.ts';
-import { noteSlides, sentNote } from '#label/parts.tsx';
+import { readTalk, sentNote } from '#label/parts.tsx';
 import { accepted, actingAs, freshKey, required } from './players.example.ts';
 import { adoptedResolution, pendingVote } from './progress.queries.ts';
 import { applicationId, applicationSlug, applicationSubject } from './rules.ts';
@@ -37,7 +37,7 @@ async function sendCouncilNote(visit: Visit): Promise<SentNote | null> {
   const note = await findNote(ctx, applicationId, rehearsalNoteId);
   if (!note) return null;
   const facts = await readNoteFacts(ctx, required(await findCandidature(ctx, applicationSlug), 'NOT_FOUND'));
-  const papers = { ...sentNote(note, facts), deck: await noteSlides(ctx, note, facts, null) };
+  const papers = { ...sentNote(note, facts), deck: (await readTalk(ctx, note, facts, null)).deck };
   const to = { councilId: assemblyId, papers };
   await accepted(sendNote(ctx, applicationId, { id: note.id, to, once: freshKey(visit) }));
   return papers;

@@ -1,15 +1,15 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
-import { readSlidePictures } from '#kit/pdf/slides.ts';
+import { drawSlides } from '#kit/pdf/slide-layout.ts';
 import { page } from '#kit/ui/page.tsx';
+import { SlidePicture, SlideText } from '#kit/ui/slide.tsx';
 import { itemPapersWords } from '../agenda/papers.messages.ts';
 import { itemPapersPath } from '../agenda/papers.rules.ts';
 import { SpeakerClock } from '../debate/speakers.component.tsx';
 import { councilWords } from '../model/messages.ts';
 import { publicSitting } from '../model/public-debate.rules.ts';
 import { readableItem } from '../papers/request.page.ts';
-import { SlideView } from '../papers/slide.component.tsx';
 import { type PublicNames, publicDeck } from '../papers/slides.page.tsx';
 import { withPublicNames } from '../sittings/names.page.ts';
 import { addressOf, liveOf } from '../sittings/request.page.ts';
@@ -22,9 +22,11 @@ export function showSlide(publicNames: PublicNames): Screen {
     const { ctx, lang } = visit;
     const { sitting, item } = await readableItem(visit);
     if (!showsSlides(sitting, item)) return showHall(visit);
-    const { slides, colour } = found(await publicDeck(ctx, item.id, publicNames));
+    const deck = found(await publicDeck(ctx, item.id, publicNames));
+    const { slides } = deck;
     const number = Number(visit.params['number']);
     const slide = found(slides[number - 1]);
+    const [drawn] = await drawSlides({ ...deck, slides: [slide] }, ctx.files, number);
     const scene = hallScene(await withPublicNames(visit, publicSitting(sitting)));
     const w = inLang(itemPapersWords, lang);
     const hrefOf = (other: number): string =>
@@ -36,7 +38,11 @@ export function showSlide(publicNames: PublicNames): Screen {
       body: (
         <>
           <main class="slide-frame" id="main" tabindex={-1}>
-            <SlideView slide={slide} colour={colour} pictures={await readSlidePictures(ctx.files, [slide])} />
+            <SlidePicture drawn={found(drawn)} />
+            <div class="slide-text" lang="fr">
+              <h1>{slide.title}</h1>
+              <SlideText slide={slide} />
+            </div>
           </main>
           <footer class="slide-foot">
             {scene.kind === 'speech' && (

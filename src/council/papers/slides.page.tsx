@@ -13,16 +13,25 @@ import { renderSlides } from '#kit/pdf/slides-pdf.ts';
 import { EnclosureLinks } from '../agenda/enclosures.component.tsx';
 import { itemPapersWords as w } from '../agenda/papers.messages.ts';
 import { findSlides, sharedPapersOf } from '../agenda/papers.queries.ts';
-import { itemPapersPath } from '../agenda/papers.rules.ts';
+import { type ItemSlides, itemPapersPath } from '../agenda/papers.rules.ts';
 import { convocationPermissions } from '../core/permissions.ts';
 import type { SittingNow } from '../model/sitting.rules.ts';
 import { loadText, preparedSitting } from '../publication/text.page.tsx';
 import { changeSlidesVisibility } from './actions.ts';
 import { papersDate, type ReadItem, readableItem } from './request.page.ts';
-import { currentDeck, type NamesToShow } from './slides.rules.ts';
+import { currentDeck, type NamesToShow, slugsWithFigures } from './slides.rules.ts';
 
 /** The organisations that a subject's slides may name today. The routes supply it, since the council does not import the label. */
-export type PublicNames = (ctx: Ctx, subject: string) => Promise<NamesToShow>;
+export type PublicNames = (ctx: Ctx, subject: string, slugs: readonly string[]) => Promise<NamesToShow>;
+
+async function deckToday(
+  ctx: Ctx,
+  sent: ItemSlides,
+  publicNames: PublicNames,
+  articles?: string,
+): Promise<SlideDeck> {
+  return currentDeck(sent, await publicNames(ctx, sent.subject, slugsWithFigures(sent.deck)), articles);
+}
 
 /** Null unless the item has slides, and the clerk made them public. */
 export async function publicDeck(
@@ -32,7 +41,7 @@ export async function publicDeck(
 ): Promise<SlideDeck | null> {
   const { hasSlides, texts } = await sharedPapersOf(ctx.db, itemId);
   const sent = hasSlides && (await findSlides(ctx.db, itemId));
-  return sent ? currentDeck(sent, await publicNames(ctx, sent.subject), texts.at(-1)?.articles) : null;
+  return sent ? deckToday(ctx, sent, publicNames, texts.at(-1)?.articles) : null;
 }
 
 async function slidesFile(ctx: Ctx, deck: SlideDeck, sitting: SittingNow, rank: number): Promise<Response> {
@@ -59,12 +68,7 @@ export function previewSlides(publicNames: PublicNames): Screen {
     const { ctx } = visit;
     const { sitting, item, text } = await loadText(visit);
     const sent = found(await findSlides(ctx.db, item.id));
-    return slidesFile(
-      ctx,
-      currentDeck(sent, await publicNames(ctx, sent.subject), text?.articles),
-      sitting,
-      item.rank,
-    );
+    return slidesFile(ctx, await deckToday(ctx, sent, publicNames, text?.articles), sitting, item.rank);
   };
 }
 

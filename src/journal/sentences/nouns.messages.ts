@@ -269,6 +269,7 @@ export const nouns: Phrases = {
   test_mail: ['un e-mail de test', 'a test email'],
   unit: ['un SIREN', 'a SIREN'],
   value: ['la valeur à afficher', 'the value to show'],
+  slide: ['une diapositive', 'a slide'],
   territory_finding: ['un constat sur le territoire', 'a finding about the territory'],
   view: ['une vue', 'a view'],
   visit: ['une visite sur place', 'a site visit'],

@@ -2,7 +2,7 @@
 
 import type { BrochureBlock, Picture, Profile, Story } from './brochure.ts';
 import { barLengths, type PdfBar } from './pdf-document.ts';
-import type { Slide, SlidePictures } from './slides.ts';
+import type { DrawnSlide } from './slide-shapes.ts';
 
 type SetText = (text: string, limit?: number) => string;
 
@@ -71,24 +71,15 @@ export function brochureData(block: Exclude<BrochureBlock, { kind: 'foreword' }>
 }
 
 /** What `slides.typ` reads. */
-export function slideData(slide: Slide, pictures: SlidePictures, set: SetText): object {
-  const settled = (value: object): object => withTextsSet(value, set) as object;
-  switch (slide.kind) {
-    case 'cover': {
-      const { picture } = slide;
-      const jpeg = picture && pictures.get(picture.sha256);
-      return { ...settled(slide), picture: jpeg ? pictureData({ ...picture, jpeg, credit: '' }, set) : null };
-    }
-    case 'bars':
-      return { ...settled({ ...slide, map: null, bars: withLengths(slide.bars) }), map: slide.map };
-    case 'profiles': {
-      const items = slide.items.map((one) => ({
-        ...one,
-        logo: pictures.get(one.logo?.sha256 ?? '') ?? null,
-      }));
-      return { ...settled(slide), items: items.map((one) => profileData(one, set)) };
-    }
-    default:
-      return settled(slide);
-  }
+export function slideData({ fill, shapes }: DrawnSlide, set: SetText): object {
+  return {
+    fill,
+    shapes: shapes.map((shape) => {
+      if (shape.kind === 'text') return { ...shape, text: set(shape.text, wordMax) };
+      if (shape.kind !== 'image') return shape;
+      const { bytes, format, pixels, alt, ...area } = shape;
+      const svg = format === 'svg+xml' ? bytes.toString() : asSvg(bytes, format, pixels.width, pixels.height);
+      return { ...area, svg, isCropped: format === 'jpeg', alt: set(alt, Infinity).trim() };
+    }),
+  };
 }

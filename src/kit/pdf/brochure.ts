@@ -2,7 +2,7 @@
 
 import type { Lang } from '../base/i18n.ts';
 import type { PdfBar, PdfBlock, PdfDocument, PdfFact } from './pdf-document.ts';
-import type { Slide, SlidePictures } from './slides.ts';
+import type { DrawnSlide } from './slide-shapes.ts';
 
 /** A label with the number of its note, which a `notes` block must hold. */
 export interface Noted {
@@ -146,7 +146,7 @@ export interface Brochure extends Omit<PdfDocument, 'blocks'> {
   /** An address, as a QR code beside `meta` on the cover of a PDF. */
   readonly coverLink?: string;
   /** Landscape pages, which a PDF draws in place of the cover and the blocks. */
-  readonly slides?: { readonly items: readonly Slide[]; readonly pictures: SlidePictures };
+  readonly slides?: readonly DrawnSlide[];
   readonly blocks: readonly (SharedBlock | BrochureBlock)[];
 }
 

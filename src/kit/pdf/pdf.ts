@@ -64,7 +64,7 @@ export function pageData(
       set,
     ),
     ...(isDossier(document) && dossierData(document, set)),
-    slides: slides?.items.map((slide) => slideData(slide, slides.pictures, set)),
+    slides: slides?.map((slide) => slideData(slide, set)),
     sheets: document.sheets?.map((sheet) => sheetData(sheet, set)),
     footer: set(document.footer.slice(0, 300)),
     at: [

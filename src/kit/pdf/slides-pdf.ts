@@ -1,7 +1,9 @@
 import type { FileStore } from '../files/file-store.ts';
 import type { Brochure } from './brochure.ts';
 import { renderHandout } from './handout.ts';
-import { readSlidePictures, type SlideDeck } from './slides.ts';
+import { withChartsDrawn } from './slide-charts.ts';
+import { drawSlides } from './slide-layout.ts';
+import type { SlideDeck } from './slides.ts';
 
 /** A deck in French, one page for each slide. */
 export async function renderSlides(deck: SlideDeck, store: FileStore, at: Date): Promise<Uint8Array> {
@@ -13,7 +15,7 @@ export async function renderSlides(deck: SlideDeck, store: FileStore, at: Date):
     colour: deck.colour ?? undefined,
     meta: [],
     blocks: [],
-    slides: { items: deck.slides, pictures: await readSlidePictures(store, deck.slides) },
+    slides: (await drawSlides(deck, store)).map(withChartsDrawn),
     footer: deck.footer,
     at,
   };

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { pointsBySlide, withList } from './slides-text.ts';
+import { pointsBySlide } from './slides-text.ts';
 
 test('points are shared evenly between slides', () => {
   assert.deepEqual(pointsBySlide([]), []);
@@ -13,9 +13,4 @@ test('a text too long for a slide continues on the next, and loses nothing', () 
     assert.ok(slides.every((points) => points.join('').length <= 680));
     assert.equal(slides.flat().join('').replace(/[… ]/g, ''), text.replaceAll(' ', ''));
   }
-});
-
-test('a list stays with the sentence that introduces it', () => {
-  assert.deepEqual(withList(['Deux axes :'], ['a', 'b']), ['Deux axes :\n– a\n– b']);
-  assert.deepEqual(withList(['Un fait.'], ['a', 'b']), ['Un fait.', 'a', 'b']);
 });

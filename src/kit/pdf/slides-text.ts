@@ -1,4 +1,4 @@
-// Shares a text out between slides.
+// Shares a resolution's articles out between slides.
 import type { MarkdownNode } from '../formats/markdown-tree.ts';
 
 /** About how many characters a line of a slide holds. */
@@ -28,14 +28,6 @@ function heightOf(points: readonly string[]): number {
   return lines.reduce((sum, line) => sum + Math.ceil(line.length / lineLength), gap * (points.length - 1));
 }
 
-/** Adds a list to these points. A short one becomes the last lines of the point that introduces it. */
-export function withList(points: readonly string[], items: readonly string[]): string[] {
-  const last = points.at(-1);
-  const joined = [last, ...items].join('\n– ');
-  const joins = last?.endsWith(':') && joined.length <= pointMax && heightOf([joined]) <= slideLines;
-  return joins ? [...points.slice(0, -1), joined] : [...points, ...items];
-}
-
 function filled(points: readonly string[], lines: number): string[][] {
   const slides: string[][] = [];
   for (const point of points) {
@@ -46,11 +38,11 @@ function filled(points: readonly string[], lines: number): string[][] {
   return slides;
 }
 
-/** The points of each slide: as few slides of that many lines as hold them all, filled evenly. */
-export function pointsBySlide(texts: readonly string[], lines = slideLines): string[][] {
+/** The points of each slide: as few slides as hold them all, filled evenly. */
+export function pointsBySlide(texts: readonly string[]): string[][] {
   const points = texts.flatMap(inParts);
-  const count = filled(points, lines).length;
-  let height = lines;
+  const count = filled(points, slideLines).length;
+  let height = slideLines;
   while (height > 1 && filled(points, height - 1).length === count) height -= 1;
   return filled(points, height);
 }

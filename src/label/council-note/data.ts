@@ -1,7 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const councilNoteData: DataDeclaration = {
-  download: { none: 'Downloaded from its dossier, as PDF or DOCX' },
+  download: { none: 'Downloaded from its dossier, as PDF, DOCX or PPTX' },
   tables: {
     'label.council_note': {
       plain: 'council council_id',
@@ -14,6 +14,11 @@ export const councilNoteData: DataDeclaration = {
         },
       },
       page: "(select '/candidatures/' || slug from label.candidature where id = candidature_id) || '/dossier/notes/' || id",
+    },
+    'label.talk': {
+      plain: 'candidature_id',
+      text: 'slides',
+      page: "(select '/candidatures/' || slug from label.candidature where id = candidature_id) || '/dossier/presentation'",
     },
   },
 };

@@ -46,17 +46,22 @@ function labelText({ draft: { label } }: NoteFacts): string {
   return label ? ` pour le label ${quoted(label.name.fr)}` : '';
 }
 
-function costText({ kind, amountCents }: CommitmentDraft): string | null {
+export function costText({ kind, amountCents }: CommitmentDraft): string | null {
   const amount = amountCents === null ? null : formatAmount(amountCents, 'fr');
   if (kind === 'in_kind')
     return amount ? `apport en nature estimé à ${amount}` : 'apport en nature non chiffré';
   return kind === 'cash' ? (amount ?? 'montant à fixer par une délibération ultérieure') : null;
 }
 
-export function pledgeText(pledge: CommitmentDraft): string {
+/** `cost` is null where it is printed apart. */
+export function pledgeWith(pledge: CommitmentDraft, cost: string | null): string {
   const due = pledge.due && `échéance\u00a0: ${formatPartialDate(pledge.due, 'fr')}`;
-  const terms = [costText(pledge), due].filter(Boolean).join('\u00a0; ');
+  const terms = [cost, due].filter(Boolean).join('\u00a0; ');
   return `${rowOf(pledge).wording.replace(/[.;]$/, '')}${terms && ` (${terms})`}.`;
+}
+
+export function pledgeText(pledge: CommitmentDraft): string {
+  return pledgeWith(pledge, costText(pledge));
 }
 
 export function requestBlocks({ pledges, otherOwners = [] }: NoteContent): PdfBlock[] {

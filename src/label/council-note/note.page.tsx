@@ -17,6 +17,7 @@ import { ownersForm } from './owners.page.ts';
 import { notePath } from './rules.ts';
 import { loadSendable, sendingPart } from './sending.page.tsx';
 import { slideWords } from './slides/messages.ts';
+import { talkPath } from './slides/plan.rules.ts';
 import { AfterVote, loadVote } from './vote.page.tsx';
 
 export const documentNames = ['note', 'deliberation'] as const;
@@ -70,13 +71,8 @@ export async function showNote(visit: Visit): Promise<Response> {
           </section>
         )}
         <p>
-          <a
-            class="button"
-            data-kind="secondary"
-            data-turbo="false"
-            href={visit.href(`${path}/diapositives.pdf`)}
-          >
-            {slideWords.download[visit.lang]}
+          <a class="button" data-kind="secondary" href={visit.href(talkPath(candidature.slug, '', note.id))}>
+            {slideWords.open[visit.lang]}
           </a>
         </p>
         {!hasDoubt && owners}

@@ -5,12 +5,14 @@ import { editNoteForm, newNoteForm, postRemoval } from './edit.page.tsx';
 import { documentNames, downloadPaper, fileFormats, showNote } from './note.page.tsx';
 import { ownersForm } from './owners.page.ts';
 import { cancellingForm, sendingForm } from './sending.page.tsx';
-import { downloadNoteSlides } from './slides/page.ts';
+import { arrangeForm, editSlideForm, newSlideForm } from './slides/forms.page.ts';
+import { downloadTalk, drawTalk, showTalk } from './slides/page.tsx';
 import { settlingForm } from './vote.page.tsx';
 
 const team = hidden(labelPermissions, 'candidature.manage');
 const lead = hidden(labelPermissions, 'candidature.lend');
 const note = '/candidatures/:slug/dossier/notes/:id';
+const talk = '/candidatures/:slug/dossier/presentation';
 
 export const councilNoteRoutes: readonly Route[] = [
   ...form('/candidatures/:slug/dossier/notes', team, newNoteForm),
@@ -21,8 +23,13 @@ export const councilNoteRoutes: readonly Route[] = [
   at('POST', `${note}/envoi`, lead, sendingForm.postOn(showNote)),
   at('POST', `${note}/envoi/annulation`, lead, cancellingForm.postOn(showNote)),
   at('POST', `${note}/engagements`, team, settlingForm.postOn(showNote)),
-  at('GET', `${note}/diapositives.pdf`, team, downloadNoteSlides),
   ...documentNames.flatMap((name) =>
     fileFormats.map((format) => at('GET', `${note}/${name}.${format}`, team, downloadPaper(name, format))),
   ),
+  at('GET', talk, team, showTalk),
+  at('POST', talk, team, arrangeForm.postOn(drawTalk)),
+  ...form(`${talk}/ajout`, team, newSlideForm),
+  ...form(`${talk}/modifier`, team, editSlideForm),
+  at('GET', `${talk}.pdf`, team, downloadTalk('pdf')),
+  at('GET', `${talk}.pptx`, team, downloadTalk('pptx')),
 ];

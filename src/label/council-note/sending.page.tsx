@@ -20,9 +20,10 @@ import { noteRefusals, noteWords } from './messages.ts';
 import { isUnanswered } from './owners.rules.ts';
 import { type Council, hostedCouncils } from './queries.ts';
 import { notePath, type SentNote } from './rules.ts';
-import { noteSlides } from './slides/deck.component.ts';
+import { readTalk } from './slides/deck.component.ts';
+import { ownColour } from './slides/forms.page.ts';
 import { slideWords } from './slides/messages.ts';
-import { deckHash } from './slides/rules.ts';
+import { deckHash } from './slides/talk.rules.ts';
 
 interface Sendable extends DossierNote {
   readonly facts: NoteFacts;
@@ -34,18 +35,12 @@ interface Sendable extends DossierNote {
 export async function loadSendable(visit: Visit): Promise<Sendable> {
   const { candidature, note } = await loadNote(visit);
   const facts = await readNoteFacts(visit.ctx, candidature);
-  const { territoryId, colour = null } = visit.site.identity;
   return {
     candidature,
     note,
     facts,
     papers: sentNote(note, facts),
-    deck: await noteSlides(
-      visit.ctx,
-      note,
-      facts,
-      territoryId === candidature.organisationId ? colour : null,
-    ),
+    deck: (await readTalk(visit.ctx, note, facts, ownColour(visit, candidature))).deck,
     councils: await hostedCouncils(visit.ctx),
   };
 }

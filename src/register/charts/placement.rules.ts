@@ -1,3 +1,5 @@
+import { nameWidth } from '#kit/base/name-width.ts';
+
 export interface PlacedLabel {
   readonly key: string;
   readonly text: string;
@@ -29,15 +31,6 @@ export function fitted(text: string, size: number, width: number): string {
   if (textWidth(text, size) <= width) return text;
   const letters = Math.max(1, Math.floor(width / (size * letterWidth)) - 1);
   return `${text.slice(0, letters).trimEnd()}…`;
-}
-
-/** Closer than `textWidth`, for the site's typeface. */
-export function nameWidth(text: string, size: number): number {
-  const widthOf = (sign: string): number => {
-    if (/[ijlftrI .,'’()-]/.test(sign)) return 0.3;
-    return /[mwMW]|[^\0-\u2fff]/u.test(sign) ? 0.85 : /\p{Lu}/u.test(sign) ? 0.61 : 0.52;
-  };
-  return size * [...text].reduce((sum, sign) => sum + widthOf(sign), 0);
 }
 
 export function fittedName(text: string, size: number, width: number): string {

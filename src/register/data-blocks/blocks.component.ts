@@ -7,7 +7,6 @@ import { scopedPath } from '#kit/context/scope.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { documentColours } from '#kit/pdf/document-colours.ts';
 import { mapPicture } from '../charts/map-picture.component.tsx';
-import type { CanvasSize } from '../charts/posters/names.component.tsx';
 import { countIn } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { publicReader } from '../core/visibility.queries.ts';
@@ -65,8 +64,7 @@ export async function directoryBlock(reader: Ctx, id: string): Promise<Directory
   const measured = await measureTerritory(ctx, civilDay(ctx.now()));
   if (id === 'figures') return figuresBlock(ctx, measured);
   if (id === 'map') return mapBlock(ctx, measured);
-  if (id === 'landscape' || id === 'links') return pictureBlock(ctx, measured, id, 'document');
-  if (id === 'landscape-slide') return pictureBlock(ctx, measured, 'landscape', 'slide');
+  if (id === 'landscape' || id === 'links') return pictureBlock(ctx, measured, id);
   return id.startsWith('chart-') ? chartBlock(ctx, measured, id) : observatoryBlock(ctx, measured, id);
 }
 
@@ -180,17 +178,19 @@ async function pictureBlock(
   ctx: Ctx,
   measured: DirectoryMeasure,
   id: PictureId,
-  size: CanvasSize,
 ): Promise<DirectoryBlock | null> {
   const found = await territoryPicture(ctx, id);
   if (!found) return null;
   const texts = (lang: Lang): OwnTexts => ({
     title: found.title(lang),
     items: found.items(lang),
-    definition: [blockWords.organisationsDefinition[lang], ...found.facts(size, lang)].join(' '),
+    definition: [blockWords.organisationsDefinition[lang], ...found.facts('document', lang)].join(' '),
   });
   const block = blockOf('map', measured, [], texts, blockWords.withClosed);
-  const [svg, svgEn] = [await pictureSvg(ctx, found, size, 'fr'), await pictureSvg(ctx, found, size, 'en')];
+  const [svg, svgEn] = [
+    await pictureSvg(ctx, found, 'document', 'fr'),
+    await pictureSvg(ctx, found, 'document', 'en'),
+  ];
   return block && { ...block, svg, svgEn, isWide: true };
 }
 

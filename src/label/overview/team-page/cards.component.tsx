@@ -11,6 +11,8 @@ import type { Candidature } from '../../candidatures/queries.ts';
 import { dossierWords } from '../../core/dossier.messages.ts';
 import { noteWords } from '../../council-note/messages.ts';
 import { notePath } from '../../council-note/rules.ts';
+import { slideWords } from '../../council-note/slides/messages.ts';
+import { talkPath } from '../../council-note/slides/plan.rules.ts';
 import { draftImages } from '../../dossier/answers/rules.ts';
 import type { SavedDraft } from '../../dossier/draft.queries.ts';
 import { missingFrom, tasksOf } from '../../dossier/tasks.rules.ts';
@@ -119,6 +121,9 @@ function Votes({ visit, candidature: { slug, state }, progress: { votes } }: Pro
           <a href={href(`/candidatures/${slug}/dossier/deliberations`)}>{outsideVoteWords.title[lang]}</a>
         </p>
       )}
+      <p class="teamwork-line no-print">
+        <a href={href(talkPath(slug))}>{slideWords.title[lang]}</a>
+      </p>
     </Card>
   );
 }

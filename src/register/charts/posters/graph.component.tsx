@@ -1,12 +1,13 @@
 // The links as a picture: a card for each of the most linked organisations, with the others around it.
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { nameWidth } from '#kit/base/name-width.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { kinds, type RelationType, relationTypes } from '../../core/vocabulary.rules.ts';
 import type { GraphView } from '../graph.queries.ts';
 import type { ActorGraph, Hub } from '../graph.rules.ts';
 import { graphWords, lookingWords } from '../messages.ts';
-import { fittedName, nameWidth } from '../placement.rules.ts';
+import { fittedName } from '../placement.rules.ts';
 import type { NamedPicture } from './canvas.component.tsx';
 import { AreaLink, type Canvas, type CanvasSize, canvasSizes, Icon, NameLink } from './names.component.tsx';
 

@@ -16,7 +16,7 @@ import type { NamedPicture } from './canvas.component.tsx';
 import { type PlacedBox, placeBoxes, type Rectangle, sizes } from './landscape-layout.rules.ts';
 import { AreaLink, type Canvas, type CanvasSize, canvasSizes, Icon, NameLink } from './names.component.tsx';
 
-const colours: Readonly<Record<Band<unknown>['key'], string>> = {
+export const bandColours: Readonly<Record<Band<unknown>['key'], string>> = {
   domain: '#b4472a',
   software: '#0e7a74',
   hardware: '#1c4a5a',
@@ -131,7 +131,7 @@ function BandLabel({ band, label, canvas }: PlacedBand & { canvas: Canvas }): VN
   const lines = isStrip ? [text] : (text.match(/\S.{0,11}(?= |$)|\S+/g) ?? []);
   return (
     <AreaLink canvas={canvas} path={listPath(band)} area={label}>
-      <rect {...label} rx={8} fill={colours[band.key]} />
+      <rect {...label} rx={8} fill={bandColours[band.key]} />
       <text class="p-on-colour" x={11} y={label.y + (isStrip ? 24 : 27)} style="font-size:15px">
         <tspan data-count style={`font-size:${isStrip ? 19 : 24}px`}>
           {count}

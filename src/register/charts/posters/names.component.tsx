@@ -23,7 +23,6 @@ export const canvasSizes = {
   narrow: { width: 356, heightMax: 3600 },
   print: { width: 1240, heightMax: 1560 },
   document: { width: 860, heightMax: 1050 },
-  slide: { width: 1620, heightMax: 680 },
 } as const;
 export type CanvasSize = keyof typeof canvasSizes;
 

@@ -1,0 +1,146 @@
+// A deck for PowerPoint or Impress, in French. Its titles are placeholders, and its texts and charts can be edited.
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
+import type library from 'pptxgenjs';
+import type { FileStore } from '../files/file-store.ts';
+import { xmlCharacters } from '../formats/xml.ts';
+import { chartNumbers } from './pptx-chart.ts';
+import { barColours } from './slide-charts.ts';
+import { drawSlides, numberArea } from './slide-layout.ts';
+import {
+  type Area,
+  type ChartShape,
+  type DrawnSlide,
+  type ImageShape,
+  inks,
+  type Shape,
+  type TextShape,
+} from './slide-shapes.ts';
+import type { SlideDeck } from './slides.ts';
+
+/** Every computer has it, or one of the same widths. It is wider than the site's typeface, so it is set smaller. */
+const [fontFace, fontScale] = ['Arial', 0.92];
+
+const hex = (colour: string): string => colour.slice(1).toUpperCase();
+const inches = ({ x, y, w, h }: Area): Area => ({ x: x / 72, y: y / 72, w: w / 72, h: h / 72 });
+
+function textStyle({ size, colour, isBold, align, valign }: TextShape): library.default.TextPropsOptions {
+  const fontSize = Math.round(2 * size * fontScale) / 2;
+  return { fontSize, color: hex(colour), bold: isBold, align, valign, margin: 0, lang: 'fr-FR' };
+}
+
+function addChart(slide: library.default.Slide, chart: ChartShape, title: string): void {
+  const { values, format } = chartNumbers(chart.items);
+  // The workbook would leave out a blank label, and shift the others.
+  const labels = chart.items.map(({ label }) => xmlCharacters(label).trim() || '?');
+  slide.addChart('bar', [{ name: 'Valeur', labels, values }], {
+    ...inches(chart),
+    altText: xmlCharacters(title),
+    barDir: chart.isUpright ? 'col' : 'bar',
+    barGapWidthPct: 45,
+    chartColors: barColours(chart).map(hex),
+    catAxisOrientation: chart.isUpright ? 'minMax' : 'maxMin',
+    catAxisLabelFontSize: 16,
+    catAxisLabelColor: hex(inks.text),
+    catAxisLineShow: false,
+    valAxisHidden: true,
+    valAxisMinVal: 0,
+    valGridLine: { style: 'none' },
+    showValue: true,
+    dataLabelPosition: 'outEnd',
+    dataLabelFontSize: 18,
+    dataLabelColor: hex(inks.text),
+    dataLabelFormatCode: format,
+  });
+}
+
+function addImage(slide: library.default.Slide, image: ImageShape): void {
+  const { w, h, ...corner } = inches(image);
+  slide.addImage({
+    ...corner,
+    // With `sizing`, these give the picture's own proportions.
+    w,
+    h: (w * image.pixels.height) / image.pixels.width,
+    sizing: { type: 'cover', w, h },
+    data: `image/${image.format};base64,${image.bytes.toString('base64')}`,
+    altText: xmlCharacters(image.alt) || ' ',
+  });
+}
+
+function addShape(slide: library.default.Slide, shape: Shape, title: string): void {
+  if (shape.kind === 'chart') addChart(slide, shape, title);
+  else if (shape.kind === 'image') addImage(slide, shape);
+  else if (shape.kind === 'box') {
+    const options = { ...inches(shape), fill: { color: hex(shape.fill) }, rectRadius: shape.radius / 72 };
+    slide.addShape(shape.radius > 0 ? 'roundRect' : 'rect', options);
+  } else if (shape.role === 'title')
+    slide.addText([{ text: xmlCharacters(shape.text), options: textStyle(shape) }], { placeholder: 'title' });
+  // The layout numbers the slides, so that the numbers follow when they are moved.
+  else if (shape.x !== numberArea.x)
+    slide.addText(xmlCharacters(shape.text), { ...inches(shape), ...textStyle(shape) });
+}
+
+function defineLayout(pptx: library.default, name: string, { fill, shapes }: DrawnSlide): void {
+  const titles = shapes.filter((shape) => shape.kind === 'text').filter(({ role }) => role === 'title');
+  pptx.defineSlideMaster({
+    title: name,
+    background: { color: hex(fill) },
+    objects: titles.map((title) => ({
+      placeholder: {
+        options: {
+          name: 'title',
+          type: 'title',
+          ...inches(title),
+          ...textStyle(title),
+          fontSize: Math.max(32, title.size * fontScale),
+        } as library.default.PlaceholderProps,
+        text: '',
+      },
+    })),
+    ...(fill === inks.white && {
+      slideNumber: { ...inches(numberArea), fontSize: 12, color: hex(inks.soft), align: 'right', margin: 0 },
+    }),
+  });
+}
+
+/** The library writes a slide's notes as one paragraph, in English. */
+function withFrenchNotes(file: Uint8Array): Uint8Array {
+  const parts = unzipSync(file);
+  const nextParagraph = '</a:t></a:r></a:p><a:p><a:r><a:rPr lang="fr-FR"/><a:t>';
+  for (const [name, bytes] of Object.entries(parts)) {
+    if (name.endsWith('/')) delete parts[name];
+    if (!/notesSlide\d+\.xml$/.test(name)) continue;
+    const xml = strFromU8(bytes).replace(/(?<=<a:t>)[^<]*/g, (text) =>
+      text.replaceAll('\r\n', nextParagraph),
+    );
+    parts[name] = strToU8(xml.replaceAll(' lang="en-US"', ' lang="fr-FR"'));
+  }
+  return zipSync(parts);
+}
+
+/** `notes` has the speaker's text for each slide. */
+export async function renderPptx(
+  deck: SlideDeck,
+  notes: readonly string[],
+  store: FileStore,
+): Promise<Uint8Array> {
+  // Its types describe a CommonJS module, but an ES module is loaded.
+  const pptx = new ((await import('pptxgenjs')) as unknown as typeof library).default();
+  Object.assign(pptx, {
+    layout: 'LAYOUT_WIDE',
+    title: xmlCharacters(deck.title),
+    subject: '',
+    author: '',
+    company: '',
+  });
+  pptx.theme = { headFontFace: fontFace, bodyFontFace: fontFace };
+  const layouts = new Set<string>();
+  for (const [at, drawn] of (await drawSlides(deck, store)).entries()) {
+    const masterName = drawn.fill === inks.white ? 'Titre et image' : 'Couverture';
+    if (!layouts.has(masterName)) defineLayout(pptx, masterName, drawn);
+    layouts.add(masterName);
+    const slide = pptx.addSlide({ masterName });
+    for (const shape of drawn.shapes) addShape(slide, shape, deck.slides[at]?.title ?? '');
+    slide.addNotes(xmlCharacters(notes[at] ?? ''));
+  }
+  return withFrenchNotes((await pptx.write({ outputType: 'uint8array' })) as Uint8Array);
+}

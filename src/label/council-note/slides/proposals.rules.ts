@@ -1,0 +1,176 @@
+// The slides that Totem proposes, each with one claim and one picture. Like a council's papers, they are in French.
+import { type Champion, shortened } from '#champions/public.ts';
+import { counted } from '#kit/base/grammar.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+import type { Slide, SlideFigure, SlideName, SlideOf } from '#kit/pdf/slides.ts';
+import {
+  dotsOf,
+  type Finding,
+  findingPrefix,
+  headlineText,
+  monogramOf,
+  noteText,
+  remarkText,
+  sectorsOf,
+  sentenceOf,
+  summaryIn,
+} from '#register/public.ts';
+
+export interface Proposal {
+  readonly key: string;
+  /** One, but for a request that has many pledges. */
+  readonly slides: readonly Slide[];
+  readonly minutes: number;
+  /** Paragraphs for the speaker. What the slide has no room for is here. */
+  readonly notes: readonly string[];
+  /** Its title is a finding's sentence, whose figures follow the data. */
+  readonly isFinding?: boolean;
+}
+
+const [championsMax, supportersMax, figuresMax, summaryMax] = [4, 24, 3, 48];
+
+export function slideName(name: string, logo: SlideName['logo'] | undefined, slug?: string): SlideName {
+  const { letters, tone } = monogramOf(name);
+  return {
+    name,
+    initials: letters,
+    tone,
+    logo: logo ? { sha256: logo.sha256 } : null,
+    ...(slug && { slug }),
+  };
+}
+
+export function findingProposal(finding: Finding): Proposal {
+  const { picture } = finding;
+  const words = {
+    title: sentenceOf(finding, 'fr'),
+    remark: remarkText(finding, 'fr'),
+    source: noteText(finding, 'fr'),
+  };
+  const proposal = (slide: Slide): Proposal => ({
+    key: findingPrefix + finding.key,
+    slides: [slide],
+    minutes: 2,
+    notes: [words.remark, words.source],
+    isFinding: true,
+  });
+  if (picture.kind === 'dots') {
+    const { lit, all } = dotsOf(picture);
+    const label = `sur ${formatNumber(picture.total, 'fr')}${all < picture.total ? '\n(un point pour 1\u00a0%)' : ''}`;
+    return proposal({ ...words, kind: 'dots', lit, all, value: formatNumber(picture.count, 'fr'), label });
+  }
+  if (picture.kind === 'steps') {
+    const items = picture.items.map(({ text, label, note }) => ({
+      value: text.fr,
+      label: label.fr,
+      note: note?.fr ?? '',
+      names: [],
+    }));
+    return proposal({ ...words, kind: 'bands', items });
+  }
+  const items = picture.items.map(({ label, value, text, isHighlighted = false }) => ({
+    label: label.fr,
+    value,
+    text: text.fr,
+    isHighlighted,
+  }));
+  return proposal({ ...words, kind: 'chart', isUpright: picture.kind === 'columns', items });
+}
+
+/** Its public funds raised and headcount, where they are known. */
+export function championFigures({ headlines }: Champion): SlideFigure[] {
+  return [headlines.round, headlines.headcount].flatMap((headline) => {
+    const { label, value } = headlineText(headline, 'fr');
+    const date = headline.type === 'round' ? '' : ` ${headline.facts[0]?.date.slice(0, 4) ?? ''}`;
+    return headline.quantity === null || value === null ? [] : { value, label: label.toLowerCase() + date };
+  });
+}
+
+interface ChampionsContext {
+  readonly hasChampions: boolean;
+  /** The kept finding on their share of the funds. It gives the title. */
+  readonly share: Finding | undefined;
+  readonly source: string;
+}
+
+export function championsProposal(
+  champions: readonly Champion[],
+  { hasChampions, share, source }: ChampionsContext,
+): Proposal[] {
+  if (champions.length === 0) return [];
+  const items = champions.slice(0, championsMax).map((one) => {
+    const summary = summaryIn(one.actor, 'fr');
+    const text = summary?.lang === 'fr' ? summary.text.replace(/\s+/g, ' ') : '';
+    const sector = [sectorsOf(one.actor)[0]?.name.fr, one.actor.commune].filter(Boolean).join(' · ');
+    const figures = championFigures(one);
+    return {
+      ...slideName(one.actor.name, one.logo, one.actor.slug),
+      detail: sector,
+      text: figures.length > 0 ? '' : shortened(text, 2 * summaryMax),
+      figures,
+    };
+  });
+  const title = hasChampions
+    ? `Le territoire compte ${counted(champions.length, 'fr', 'champion')}`
+    : 'Ces entreprises ont levé le plus de fonds sur le territoire';
+  const order =
+    champions.length > items.length ? 'Ici, les quatre premières entreprises par leurs fonds levés.' : '';
+  const slide: Slide = {
+    kind: 'profiles',
+    title: share ? sentenceOf(share, 'fr') : title,
+    items,
+    remark: [share && remarkText(share, 'fr'), order].filter(Boolean).join(' '),
+    source: share ? noteText(share, 'fr') : source,
+  };
+  const lines = champions.map((one, at) =>
+    [
+      `${at + 1}. ${one.actor.name}`,
+      ...championFigures(one).map(({ value, label }) => `${label}\u00a0: ${value}`),
+    ].join(' · '),
+  );
+  return [
+    {
+      key: 'champions',
+      slides: [slide],
+      minutes: 3,
+      notes: [lines.join('\n'), slide.source],
+      isFinding: share !== undefined,
+    },
+  ];
+}
+
+/** The dossier's key figures. `sources` are the numbered notes that they cite. */
+export function figuresProposal(
+  figures: SlideOf<'figures'>['items'],
+  sources: readonly string[],
+): Proposal[] {
+  const [first] = figures;
+  if (!first) return [];
+  const items = figures.slice(0, figuresMax);
+  const cited = sources.filter((source) =>
+    items.some(({ note }) => note.endsWith(source.split(' ', 1)[0] ?? '')),
+  );
+  const slide: Slide = {
+    kind: 'figures',
+    title: `${first.label}\u00a0: ${first.value}`,
+    items,
+    source: cited.map((source) => source.split('\n', 1)[0]).join(' '),
+  };
+  const lines = figures.map(({ label, value, note }) => `${label}\u00a0: ${value} (${note})`);
+  return [{ key: 'figures', slides: [slide], minutes: 2, notes: [lines.join('\n'), ...sources] }];
+}
+
+/** `named` are those of the `count` supporters that agreed to be named. */
+export function supportersProposal(count: number, named: readonly SlideName[]): Proposal[] {
+  if (count === 0) return [];
+  const [value, items] = [formatNumber(count, 'fr'), named.slice(0, supportersMax)];
+  const label =
+    count > 1 ? 'organisations soutiennent la candidature' : 'organisation soutient la candidature';
+  const room =
+    named.length > items.length ? `, ici les ${items.length} premières dans l’ordre alphabétique` : '';
+  const source = `Organisations qui ont signé une lettre de soutien. Seules celles qui l’ont accepté sont nommées${room}.`;
+  const slide: Slide = { kind: 'wall', title: `${value} ${label}`, value, label, items, source };
+  return [
+    { key: 'supporters', slides: [slide], minutes: 1, notes: [named.map((one) => one.name).join(', ')] },
+  ];
+}
