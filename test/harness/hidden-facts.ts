@@ -181,6 +181,7 @@ const ofTheTeam: readonly string[] = [
   `insert into label.external_call (candidature_id, organiser) select c.id, M from FOREIGN`,
   `insert into label.council_request select c.id, ID(council), AT, BY from FOREIGN`,
   `insert into label.council_note (id, candidature_id, council, project, pledges) select ID(note), c.id, M, M, '[]' from FOREIGN`,
+  `insert into label.talk select c.id, jsonb_build_array(jsonb_build_object('key', 'own-1', 'title', M, 'notes', M)) from FOREIGN`,
   `insert into label.answer select c.id, 'directeur', M, null, 'ready', 1, ${person('ailleurs-lead')}, AT from FOREIGN`,
   `insert into label.answer_revision select c.id, 'directeur', 1, M, null, 'ready', ${person('ailleurs-lead')}, AT from FOREIGN`,
   `insert into label.figure_choice select c.id, 'emplois', null, M, 1, ${person('ailleurs-lead')}, AT from FOREIGN`,

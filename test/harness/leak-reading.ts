@@ -72,10 +72,10 @@ async function saidIn(response: Response): Promise<string> {
   return `${response.status} ${headers}\n${body.replace(/(name="once" value=")[^"]*/g, '$1')}`;
 }
 
-/** Workbooks and Word files are compressed: a secret would not show in their bytes. */
+/** Workbooks, Word files and slides are compressed: a secret would not show in their bytes. */
 async function textIn(bytes: Buffer, type: string | null): Promise<string> {
   if (type === mediaTypes.xlsx) return (await rowsIn(bytes)).join('\n');
-  if (type === mediaTypes.zip) {
+  if (type === mediaTypes.zip || type === mediaTypes.pptx) {
     const entries = Object.entries(unzipSync(bytes)).map(async ([name, content]) => {
       const inner = Object.entries(mediaTypes).find(([ending]) => name.endsWith(`.${ending}`))?.[1] ?? null;
       return `${name}\n${await textIn(Buffer.from(content), inner)}`;

@@ -40,14 +40,14 @@ function cover(
 function drawSlide(slide: Slide, number: number, footer: string, materials: Materials): DrawnSlide {
   if (slide.kind === 'cover') return cover(slide, footer, materials);
   const [remark, small] = [slide.remark ?? '', [slide.source, footer].filter(Boolean).join(' ')];
-  const smallHeight = Math.min(44, heightOf(small, 9, w));
+  const smallHeight = Math.min(44, heightOf(small, 11, w));
   const remarkHeight = Math.min(60, heightOf(remark, 16, w));
   const remarkTop = bottom - smallHeight - 6 - remarkHeight;
   const shapes = [
-    ...written(slide.title, { x, y: 30, w, h: 96 }, 40, { isBold: true, valign: 'top', role: 'title' }),
+    ...written(slide.title, { x, y: 30, w, h: 92 }, 36, { isBold: true, valign: 'top', role: 'title' }),
     ...pictureOf(slide, { x, y: pictureTop, w, h: remarkTop - 12 - pictureTop }, materials),
     ...written(remark, { x, y: remarkTop, w, h: remarkHeight }, 16, { valign: 'top' }),
-    ...written(small, { x, y: bottom - smallHeight, w, h: smallHeight }, 9, {
+    ...written(small, { x, y: bottom - smallHeight, w, h: smallHeight }, 11, {
       colour: inks.soft,
       valign: 'bottom',
     }),

@@ -20,7 +20,7 @@ export interface Materials {
 }
 
 const tones = ['#2f6db5', '#0e7a74', '#a23468', '#7b3fa0', '#3a7d3a', '#8a6a12'];
-const bandColours = ['#566870', '#1c4a5a', '#0e7a74', '#b4472a', '#5d4a8a'];
+const bandColours = ['#b4472a', '#0e7a74', '#1c4a5a', '#5d4a8a', '#566870'];
 const bold = { isBold: true } as const;
 const soft = { colour: inks.soft, valign: 'top' } as const;
 
@@ -93,7 +93,7 @@ function band(one: SlideBand, row: Area, colour: string, materials: Materials): 
   return [
     box(row, inks.pale, 8),
     box({ ...row, w: head }, colour, 8),
-    ...written(`${one.value} ${one.label}`, { ...row, x: row.x + 16, w: head - 28 }, 24, white),
+    ...written(one.label, { ...row, x: row.x + 16, w: head - 28 }, 24, white),
     ...written(one.note, rest, 20),
     ...cells.flatMap(([name, cell]) => named(name, cell, side, 18, materials)),
   ];
@@ -178,7 +178,13 @@ function rows(given: readonly Row[], area: Area): Shape[] {
 
 function wall(slide: SlideOf<'wall'>, area: Area, materials: Materials): Shape[] {
   const { items } = slide;
-  if (items.length === 0) return largeFigure(slide, area, materials.highlight);
+  if (items.length <= 4) {
+    const cells = inGrid(items, { ...area, x: area.x + 420, w: area.w - 420 }, 1, 10);
+    return [
+      ...largeFigure(slide, { ...area, w: 380 }, materials.highlight),
+      ...cells.flatMap(([one, cell]) => named(one, cell, 72, 26, materials)),
+    ];
+  }
   const [columns, size] = items.length > 12 ? [4, 16] : items.length > 6 ? [3, 20] : [2, 26];
   return inGrid(items, area, columns, 10, 96).flatMap(([one, cell]) =>
     named(one, cell, Math.min(72, cell.h - 4), size, materials),

@@ -29,8 +29,9 @@ export interface SlideBar extends PdfBar {
   readonly isHighlighted?: boolean;
 }
 
-/** A count, beside some of those counted or a few words. */
-export interface SlideBand extends SlideFigure {
+/** A label with its count, beside some of those counted or a few words. */
+export interface SlideBand {
+  readonly label: string;
   readonly colour?: string;
   readonly names: readonly SlideName[];
   readonly note: string;
@@ -57,7 +58,7 @@ type SlideContent =
   | ({ readonly kind: 'dots'; readonly lit: number; readonly all: number } & SlideFigure)
   | { readonly kind: 'bands'; readonly items: readonly SlideBand[] }
   | { readonly kind: 'profiles'; readonly items: readonly SlideProfile[] }
-  /** Some of those counted, or the count where none can be named. */
+  /** Some of those counted. The count is drawn where they are few. */
   | ({ readonly kind: 'wall'; readonly items: readonly SlideName[] } & SlideFigure)
   /** Only in decks that were sent before release 0.11. The map is an SVG that Totem wrote. */
   | {
@@ -72,6 +73,8 @@ export type Slide = SlideContent & {
   readonly title: string;
   /** What must be read with the picture. */
   readonly remark?: string;
+  /** Of its figures. It is not drawn on the slide: a PDF gives it on its last pages. */
+  readonly definition?: string;
   /** Small print at the foot. It may be blank. */
   readonly source: string;
 };
@@ -106,7 +109,7 @@ export function slideLines(slide: Slide): readonly string[] {
     case 'dots':
       return [counted(slide)];
     case 'bands':
-      return slide.items.map((one) => joined(counted(one), one.note, ...one.names.map(({ name }) => name)));
+      return slide.items.map((one) => joined(one.label, one.note, ...one.names.map(({ name }) => name)));
     case 'profiles':
       return slide.items.map((one) =>
         joined(one.name, one.detail, one.text, ...(one.figures ?? []).map(counted)),

@@ -5,6 +5,7 @@
 
 #let written(it, is-cover) = {
   let body = text(size: it.size * 1pt, fill: rgb(it.colour), weight: if it.isBold { "bold" } else { "regular" }, it.text)
+  show heading: set par(leading: 0pt)
   show heading: one => block(one.body)
   show title: one => block(one.body)
   set align((left: left, center: center, right: right).at(it.align) + (top: top, middle: horizon, bottom: bottom).at(it.valign))

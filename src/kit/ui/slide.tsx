@@ -56,6 +56,7 @@ export function SlidePicture({ drawn }: { readonly drawn: DrawnSlide }): VNode {
       class="slide"
       viewBox={`0 0 ${slideSize.w} ${slideSize.h}`}
       aria-hidden="true"
+      text-rendering="geometricPrecision"
       style={{ background: drawn.fill }}
     >
       {withChartsDrawn(drawn).shapes.flatMap(drawnShape)}
@@ -66,9 +67,11 @@ export function SlidePicture({ drawn }: { readonly drawn: DrawnSlide }): VNode {
 export function SlideText({ slide }: { readonly slide: Slide }): VNode {
   return (
     <>
-      {[...slideLines(slide), slide.remark, slide.source].filter(Boolean).map((line, at) => (
-        <p key={at}>{line}</p>
-      ))}
+      {[...slideLines(slide), slide.remark, slide.definition, slide.source]
+        .filter(Boolean)
+        .map((line, at) => (
+          <p key={at}>{line}</p>
+        ))}
     </>
   );
 }

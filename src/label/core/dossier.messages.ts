@@ -214,6 +214,7 @@ export const dossierNavWords = {
   wholeDraft: { fr: 'Lire le brouillon', en: 'Read the draft' },
   word: { fr: 'Importer un fichier Word', en: 'Import a Word file' },
   owners: { fr: 'Répartir les questions', en: 'Assign questions' },
+  talk: { fr: 'Présentation orale', en: 'Talk' },
   councilNote: { fr: 'Note pour le conseil', en: 'Note for the council' },
   vote: { fr: 'Délibération', en: 'Council resolution' },
   tasks: { fr: 'Liste des tâches', en: 'Task list' },

@@ -32,6 +32,7 @@ const pages: readonly DossierPage[] = [
   { tab: 'support', name: 'letters', path: 'dossier/lettres' },
   { tab: 'support', name: 'commitments', path: 'dossier/engagements' },
   { tab: 'support', name: 'publicPage', path: 'dossier/annonce' },
+  { tab: 'support', name: 'talk', path: 'dossier/presentation' },
   { tab: 'support', name: 'councilNote', path: 'dossier/notes', covers: ['dossier/assemblee'] },
   { tab: 'support', name: 'vote', path: 'dossier/deliberations' },
   { tab: 'sending', name: 'check', path: 'dossier/verification', covers: ['depots', 'dossier/retrait'] },
@@ -75,7 +76,8 @@ export function dossierLinks(visit: Visit, candidature: Candidature): DossierLin
     .filter(({ name }) => !['cover', 'word'].includes(name) || isOpen)
     .filter(({ name }) => name !== 'mission' || candidature.renews === null)
     .filter(
-      ({ name }) => !['councilNote', 'publicPage'].includes(name) || candidature.standing !== 'historical',
+      ({ name }) =>
+        !['talk', 'councilNote', 'publicPage'].includes(name) || candidature.standing !== 'historical',
     )
     .map((one) => ({ ...one, path: base + one.path }))
     .filter(({ path }) => opensPage(visit, path));

@@ -1,39 +1,71 @@
 // The landscape in short, and the companies that lead it, as the public sees them.
+import { counted } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { championSlugs, leadingFirst, readLandscape } from '../charts/landscape.queries.ts';
-import { isSupport } from '../charts/landscape.rules.ts';
+import { championSlugs, type Landscape, leadingFirst, readLandscape } from '../charts/landscape.queries.ts';
+import { type Group, groupNames, isSupport } from '../charts/landscape.rules.ts';
 import { bandColours, landscapeTitle } from '../charts/posters/landscape.component.tsx';
 import type { ActorName } from '../core/actor.rules.ts';
 import { isClosedOn } from '../core/closure.rules.ts';
 import { listedRows } from '../core/listed.queries.ts';
 import { publicReader } from '../core/visibility.queries.ts';
+import { unknownValue } from '../core/vocabulary.rules.ts';
 import { measureTerritory } from '../figures/measure.queries.ts';
 import { perimeterName } from '../figures/territory-totals.rules.ts';
-import { type FindingNote, inBoth } from '../finding-model/finding.rules.ts';
+import type { FindingNote } from '../finding-model/finding.rules.ts';
 import { localActors } from '../model/local-filter.rules.ts';
 import { localRows } from '../places/local-rows.queries.ts';
 import { sortableFigures } from '../search/figure-filters.queries.ts';
 import { blockWords } from './messages.ts';
 
+interface Row {
+  readonly label: Said;
+  readonly count: number;
+  readonly colour?: string;
+  readonly names: readonly ActorName[];
+}
+
 export interface Leaders {
-  /** Of the landscape. */
-  readonly title: Said;
+  /** Of the landscape, in French. */
+  readonly title: string;
   readonly note: FindingNote;
-  readonly bands: readonly {
-    readonly label: Said;
-    readonly count: number;
-    readonly colour: string;
-    readonly first: readonly ActorName[];
-    readonly boxes: readonly { readonly label: Said; readonly count: number }[];
-  }[];
+  readonly hasLayers: boolean;
+  /** Each organisation counts in one. Their names are the leading ones. */
+  readonly rows: readonly Row[];
+  /** The count of each of the landscape's boxes, in French. */
+  readonly boxes: readonly string[];
   readonly hasChampions: boolean;
   /** The active champions, or else the best-funded companies, by public funds raised and then by headcount. */
   readonly companies: readonly string[];
 }
 
-const [namesInBand, fundedMax] = [3, 10];
+const [namesInRow, sectorsMax, fundedMax] = [3, 4, 10];
+
+function merged(label: Said, boxes: readonly Group<ActorName>[]): Row {
+  return {
+    label,
+    count: boxes.reduce((sum, box) => sum + box.count, 0),
+    names: boxes.flatMap((box) => box.rows),
+  };
+}
+
+/** A row for each band. Where companies have no layers, their largest sectors take one each. */
+function rowsOf({ bands }: Landscape, hasLayers: boolean): Row[] {
+  return bands.flatMap(({ key, label, boxes }) => {
+    if (hasLayers || key === 'support') return { ...merged(label, boxes), colour: bandColours[key] };
+    const rest = boxes.slice(sectorsMax);
+    const sectors = boxes.slice(0, sectorsMax).map((box) => merged(box.label, [box]));
+    return rest.length > 0 ? [...sectors, merged(groupNames.others, rest)] : sectors;
+  });
+}
+
+function titleOf(landscape: Landscape, hasLayers: boolean): string {
+  const [band] = landscape.bands;
+  const [largest, next] = band?.boxes ?? [];
+  if (hasLayers || band?.key === 'support' || !largest || !next) return landscapeTitle(landscape, 'fr');
+  return `${counted(landscape.total, 'fr', 'organisation')}, dont ${largest.count} dans le secteur «\u00a0${largest.label.fr}\u00a0»`;
+}
 
 export async function readLeaders(reader: Ctx): Promise<Leaders> {
   const ctx = publicReader(reader);
@@ -51,14 +83,19 @@ export async function readLeaders(reader: Ctx): Promise<Leaders> {
       ? ranked.filter((row) => selected.has(row.slug))
       : ranked.filter((row) => !isSupport(row.kind) && raised.get(row.rank)).slice(0, fundedMax);
   const perimeter = perimeterName((await measureTerritory(ctx, day)).perimeter);
+  const hasLayers = landscape.bands.some(({ key }) => key !== 'support' && key !== unknownValue);
   return {
-    title: inBoth((lang) => landscapeTitle(landscape, lang)),
+    title: titleOf(landscape, hasLayers),
     note: { definition: blockWords.organisationsDefinition, perimeter, source: blockWords.directory, day },
-    bands: landscape.bands.map(({ key, label, count, boxes }) => {
-      const held = new Set(boxes.flatMap((box) => box.rows.map((row) => row.slug)));
-      const first = ranked.filter((row) => held.has(row.slug)).slice(0, namesInBand);
-      return { label, count, colour: bandColours[key], first, boxes };
+    hasLayers,
+    rows: rowsOf(landscape, hasLayers).map((row) => {
+      const held = new Set(row.names.map(({ slug }) => slug));
+      return { ...row, names: ranked.filter(({ slug }) => held.has(slug)).slice(0, namesInRow) };
     }),
+    boxes: landscape.bands.map(
+      ({ label, boxes }) =>
+        `${label.fr}\u00a0: ${boxes.map((box) => `${box.label.fr} (${box.count})`).join(', ')}`,
+    ),
     hasChampions: selected.size > 0,
     companies: companies.map((row) => row.slug),
   };

@@ -1,6 +1,7 @@
 import { exampleId } from '#kit/base/ids.ts';
 
 const councilNote = `/candidatures/digital-grenoble-repetition/dossier/notes/${exampleId('council-note')}`;
+const talk = '/candidatures/digital-grenoble-repetition/dossier/presentation';
 
 export const labelSamples: Readonly<Record<string, string | null>> = {
   '/programme.pdf': null,
@@ -19,7 +20,11 @@ export const labelSamples: Readonly<Record<string, string | null>> = {
   '/candidatures/:slug/dossier/notes': '/candidatures/digital-grenoble-repetition/dossier/notes',
   '/candidatures/:slug/dossier/notes/:id': councilNote,
   '/candidatures/:slug/dossier/notes/:id/modifier': `${councilNote}/modifier`,
-  '/candidatures/:slug/dossier/notes/:id/diapositives.pdf': null,
+  '/candidatures/:slug/dossier/presentation': talk,
+  '/candidatures/:slug/dossier/presentation/ajout': `${talk}/ajout`,
+  '/candidatures/:slug/dossier/presentation/modifier': `${talk}/modifier?cle=cover`,
+  '/candidatures/:slug/dossier/presentation.pdf': null,
+  '/candidatures/:slug/dossier/presentation.pptx': null,
   '/candidatures/:slug/dossier/notes/:id/note.pdf': null,
   '/candidatures/:slug/dossier/notes/:id/note.docx': null,
   '/candidatures/:slug/dossier/notes/:id/deliberation.pdf': null,

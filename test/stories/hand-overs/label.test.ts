@@ -4,6 +4,7 @@ import { personalLinks } from '../../harness/convocation-steps.ts';
 import { enterExpert } from '../../harness/jury-steps.ts';
 import { publishLabelCall } from '../../harness/label-call-steps.ts';
 import { sendToExperts } from '../../harness/label-round.ts';
+import { pptxText } from '../../harness/pptx-text.ts';
 import { storedRow } from '../../harness/stored.ts';
 import { onPeople } from '../../harness/world.ts';
 import { testAmongStories } from '../../plan.ts';
@@ -36,6 +37,7 @@ onPeople('each value that a team enters reaches those who need it, and no other 
   compare('councillorLink', await readPages(anybody, [link]));
   compare('councillorPdf', await readPdfs(anybody, [`${link}/points/1/textes.pdf`]));
   compare('slides', await readPdfs(anybody, [`${sitting}/points/1/diapositives.pdf`]));
+  compare('talkPptx', pptxText(await lead.download(`${path}/dossier/presentation.pptx`)));
 
   await filler.fill(lead, 'filing', `${path}/depot`);
   const filed = `${path}/depots/1`;

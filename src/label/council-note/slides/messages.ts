@@ -1,8 +1,9 @@
 import { counted } from '#kit/base/grammar.ts';
+import { dossierNavWords } from '../../core/dossier.messages.ts';
 import { ownSlidesMax } from './plan.rules.ts';
 
 export const slideWords = {
-  title: { fr: 'Présentation orale', en: 'Talk' },
+  title: dossierNavWords.talk,
   open: { fr: 'Voir les diapositives', en: 'See the slides' },
   length: {
     fr: (slides: number, minutes: number, most: number) =>
@@ -19,7 +20,8 @@ export const slideWords = {
   time: { fr: (minutes: number) => `${minutes}\u00a0min`, en: (minutes: number) => `${minutes}\u00a0min` },
   notes: { fr: 'Texte et notes', en: 'Text and notes' },
   powerPoint: { fr: 'Télécharger pour PowerPoint', en: 'Download for PowerPoint' },
-  otherAudience: { fr: 'Un jury ou un autre public', en: 'A jury or another audience' },
+  audience: { fr: 'Public :', en: 'Audience:' },
+  otherAudience: { fr: 'Un jury ou un autre auditoire', en: 'A jury or a board' },
   whoReads: {
     fr: 'Les notes reprennent les réponses du dossier en entier. Seul le fichier PowerPoint les contient : ni le PDF, ni les diapositives envoyées à un conseil.',
     en: 'The slides are in French. The notes hold the application’s answers in full. Only the PowerPoint file has them: the PDF and the slides sent to a council do not.',

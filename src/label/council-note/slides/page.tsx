@@ -122,9 +122,29 @@ function Removed({ visit, talk }: Props): VNode | null {
   );
 }
 
+/** The cover and the request depend on who listens. */
+function Audiences({ visit, talk: { candidature, councils, council: chosen } }: Props): VNode | null {
+  const w = inLang(slideWords, visit.lang);
+  if (councils.length === 0) return null;
+  return (
+    <p class="row">
+      {w.audience}
+      {[...councils, { id: noCouncil, council: w.otherAudience }].map(({ id, council }) =>
+        id === chosen ? (
+          <strong key={id}>{council}</strong>
+        ) : (
+          <a key={id} href={visit.href(talkPath(candidature.slug, '', id))}>
+            {council}
+          </a>
+        ),
+      )}
+    </p>
+  );
+}
+
 export async function drawTalk(visit: Visit, talk: TeamTalk): Promise<Response> {
   const w = inLang(slideWords, visit.lang);
-  const { candidature, councils, parts, deck } = talk;
+  const { candidature, parts, deck } = talk;
   const minutes = parts.reduce((sum, part) => sum + part.minutes, 0);
   const drawn = await drawSlides(deck, visit.ctx.files);
   const file = (ending: string, label: string, kind?: 'secondary'): VNode => (
@@ -132,7 +152,6 @@ export async function drawTalk(visit: Visit, talk: TeamTalk): Promise<Response> 
       {label}
     </a>
   );
-  const audiences = councils.length === 0 ? [] : [...councils, { id: noCouncil, council: w.otherAudience }];
   return page(visit, {
     title: w.title,
     crumbs: dossierFrame(visit.lang, candidature).crumbs,
@@ -142,14 +161,10 @@ export async function drawTalk(visit: Visit, talk: TeamTalk): Promise<Response> 
       file('.pdf', 'PDF', 'secondary'),
       file('.pptx', w.powerPoint),
     ],
-    tabs: audiences.map(({ id, council }) => ({
-      path: talkPath(candidature.slug, '', id),
-      label: council,
-      current: id === talk.council,
-    })),
     notice: minutes > talkMinutes && { kind: 'warning', text: w.tooLong(minutes - talkMinutes) },
     body: (
       <>
+        <Audiences visit={visit} talk={talk} />
         {![...parts, ...talk.removed].some((part) => part.isFinding) && (
           <Notice kind="info">
             <p>

@@ -8,9 +8,9 @@ import { type Leaders, readLeaders } from '#register/parts.tsx';
 import {
   actorLogos,
   type Finding,
+  inBoth,
   keptFindings,
   listedActors,
-  noteText,
   sentenceOf,
 } from '#register/public.ts';
 import { labelRequestWords } from '../../core/label-request.messages.ts';
@@ -27,6 +27,7 @@ import {
   championsProposal,
   figuresProposal,
   findingProposal,
+  footOf,
   type Proposal,
   slideName,
   supportersProposal,
@@ -110,31 +111,30 @@ async function landscapeProposal(
   leaders: Leaders,
   chain: Finding | undefined,
 ): Promise<Proposal[]> {
-  const { bands } = leaders;
-  if (bands.length === 0) return [];
+  const { rows } = leaders;
+  if (rows.length === 0) return [];
   const logos = await actorLogos(
     ctx,
-    bands.flatMap(({ first }) => first.map((one) => one.slug)),
+    rows.flatMap(({ names }) => names.map((one) => one.slug)),
   );
-  const items = bands.map(({ label, count, colour, first }) => ({
-    value: formatNumber(count, 'fr'),
-    label: label.fr,
-    colour,
-    names: first.map(({ name, slug }) => slideName(name, logos.get(slug), slug)),
+  const items = rows.map(({ label, count, colour, names }) => ({
+    label: `${label.fr} (${formatNumber(count, 'fr')})`,
+    ...(colour && { colour }),
+    names: names.map(({ name, slug }) => slideName(name, logos.get(slug), slug)),
     note: '',
   }));
-  const title = chain ? sentenceOf(chain, 'fr') : leaders.title.fr;
-  const source = noteText(leaders, 'fr');
-  const lines = bands.map(
-    ({ label, boxes }) =>
-      `${label.fr}\u00a0: ${boxes.map((box) => `${box.label.fr} (${box.count})`).join(', ')}`,
-  );
+  const slide: Slide = {
+    kind: 'bands',
+    title: chain ? sentenceOf(chain, 'fr') : leaders.title,
+    items,
+    ...footOf(leaders),
+  };
   return [
     {
       key: 'landscape',
-      slides: [{ kind: 'bands', title, items, source }],
+      slides: [slide],
       minutes: 3,
-      notes: [lines.join('\n'), source],
+      notes: [leaders.boxes.join('\n')],
       isFinding: chain !== undefined,
     },
   ];
@@ -143,22 +143,26 @@ async function landscapeProposal(
 async function directoryProposals(ctx: Ctx): Promise<Proposal[]> {
   const [kept, leaders] = [await keptFindings(ctx), await readLeaders(ctx)];
   // With figures in its sentence, the chain needs its own picture: the landscape counts other organisations.
-  const chain = kept.find((one) => one.kind === 'chain' && !/\d/.test(sentenceOf(one, 'fr')));
+  const chain = kept.find(
+    (one) => one.kind === 'chain' && leaders.hasLayers && !/\d/.test(sentenceOf(one, 'fr')),
+  );
   const share = kept.find((one) => one.key === 'champions-funds' && leaders.companies.length > 0);
   const read = new Map(
     (await readChampions(ctx, leaders.companies, leaders.note.day)).map((one) => [one.actor.slug, one]),
   );
-  const definition = {
-    fr: 'Total public des fonds levés depuis la création, et dernier effectif public.',
-    en: '',
-  };
-  const source = noteText({ note: { ...leaders.note, definition } }, 'fr');
+  const who = leaders.hasChampions
+    ? 'Entreprises de la dernière sélection publiée'
+    : 'Entreprises de l’annuaire';
+  const definition = inBoth(
+    () =>
+      `${who}, en activité et dont la fiche est publique. Total public des fonds levés depuis la création, et dernier effectif public.`,
+  );
   return [
     ...kept.filter((one) => one !== chain && one !== share).map(findingProposal),
     ...(await landscapeProposal(ctx, leaders, chain)),
     ...championsProposal(
       leaders.companies.flatMap((slug) => read.get(slug) ?? []),
-      { hasChampions: leaders.hasChampions, share, source },
+      { hasChampions: leaders.hasChampions, share, note: { ...leaders.note, definition } },
     ),
   ];
 }

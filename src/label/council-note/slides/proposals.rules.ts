@@ -4,12 +4,12 @@ import { counted } from '#kit/base/grammar.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Slide, SlideFigure, SlideName, SlideOf } from '#kit/pdf/slides.ts';
 import {
+  datedSource,
   dotsOf,
   type Finding,
   findingPrefix,
   headlineText,
   monogramOf,
-  noteText,
   remarkText,
   sectorsOf,
   sentenceOf,
@@ -27,7 +27,7 @@ export interface Proposal {
   readonly isFinding?: boolean;
 }
 
-const [championsMax, supportersMax, figuresMax, summaryMax] = [4, 24, 3, 48];
+const [championsMax, supportersMax, figuresMax, summaryMax] = [4, 24, 3, 96];
 
 export function slideName(name: string, logo: SlideName['logo'] | undefined, slug?: string): SlideName {
   const { letters, tone } = monogramOf(name);
@@ -40,18 +40,23 @@ export function slideName(name: string, logo: SlideName['logo'] | undefined, slu
   };
 }
 
+export function footOf({ note }: Pick<Finding, 'note'>): Pick<Slide, 'source' | 'definition'> {
+  const source = `Périmètre\u00a0: ${note.perimeter.fr}. Source\u00a0: ${datedSource({ note }, 'fr')}.`;
+  return { source, definition: note.definition.fr };
+}
+
 export function findingProposal(finding: Finding): Proposal {
   const { picture } = finding;
   const words = {
     title: sentenceOf(finding, 'fr'),
     remark: remarkText(finding, 'fr'),
-    source: noteText(finding, 'fr'),
+    ...footOf(finding),
   };
   const proposal = (slide: Slide): Proposal => ({
     key: findingPrefix + finding.key,
     slides: [slide],
     minutes: 2,
-    notes: [words.remark, words.source],
+    notes: [words.remark],
     isFinding: true,
   });
   if (picture.kind === 'dots') {
@@ -61,8 +66,7 @@ export function findingProposal(finding: Finding): Proposal {
   }
   if (picture.kind === 'steps') {
     const items = picture.items.map(({ text, label, note }) => ({
-      value: text.fr,
-      label: label.fr,
+      label: `${text.fr} ${label.fr}`,
       note: note?.fr ?? '',
       names: [],
     }));
@@ -90,12 +94,12 @@ interface ChampionsContext {
   readonly hasChampions: boolean;
   /** The kept finding on their share of the funds. It gives the title. */
   readonly share: Finding | undefined;
-  readonly source: string;
+  readonly note: Finding['note'];
 }
 
 export function championsProposal(
   champions: readonly Champion[],
-  { hasChampions, share, source }: ChampionsContext,
+  { hasChampions, share, note }: ChampionsContext,
 ): Proposal[] {
   if (champions.length === 0) return [];
   const items = champions.slice(0, championsMax).map((one) => {
@@ -106,7 +110,7 @@ export function championsProposal(
     return {
       ...slideName(one.actor.name, one.logo, one.actor.slug),
       detail: sector,
-      text: figures.length > 0 ? '' : shortened(text, 2 * summaryMax),
+      text: figures.length > 0 ? '' : shortened(text, summaryMax),
       figures,
     };
   });
@@ -120,7 +124,7 @@ export function championsProposal(
     title: share ? sentenceOf(share, 'fr') : title,
     items,
     remark: [share && remarkText(share, 'fr'), order].filter(Boolean).join(' '),
-    source: share ? noteText(share, 'fr') : source,
+    ...footOf(share ?? { note }),
   };
   const lines = champions.map((one, at) =>
     [
@@ -133,7 +137,7 @@ export function championsProposal(
       key: 'champions',
       slides: [slide],
       minutes: 3,
-      notes: [lines.join('\n'), slide.source],
+      notes: [slide.remark ?? '', lines.join('\n')],
       isFinding: share !== undefined,
     },
   ];
@@ -147,12 +151,13 @@ export function figuresProposal(
   const [first] = figures;
   if (!first) return [];
   const items = figures.slice(0, figuresMax);
+  const isCount = first.label.startsWith('Nombre ') && /\d\s\p{Ll}/u.test(first.value);
   const cited = sources.filter((source) =>
     items.some(({ note }) => note.endsWith(source.split(' ', 1)[0] ?? '')),
   );
   const slide: Slide = {
     kind: 'figures',
-    title: `${first.label}\u00a0: ${first.value}`,
+    title: isCount ? `Le territoire compte ${first.value}` : `${first.label}\u00a0: ${first.value}`,
     items,
     source: cited.map((source) => source.split('\n', 1)[0]).join(' '),
   };

@@ -4,6 +4,7 @@ import { itemPapersWords as w } from '#council/agenda/papers.messages.ts';
 import { papersWords } from '#council/papers/messages.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { convene, draftSitting } from '../../../../test/harness/convocation-steps.ts';
+import { hideAllFigures } from '../../../../test/harness/hide-figures.ts';
 import { sqlOn } from '../../../../test/harness/other-file.ts';
 import { accepted, laterOn } from '../../../../test/harness/own-council.ts';
 import { pdfText } from '../../../../test/harness/pdf-text.ts';
@@ -14,12 +15,20 @@ import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
 import { filled } from '../../../../test/harness/wording.ts';
 import { story, type World } from '../../../../test/harness/world.ts';
 import { noteWords } from '../messages.ts';
+import { slideWords } from './messages.ts';
 
 const dossier = '/candidatures/digital-grenoble-repetition';
 const note = `${dossier}/dossier/notes/${exampleId('council-note')}`;
 
-async function write(lead: Visitor, project: string): Promise<SeenPage> {
-  return lead.send((await lead.get(`${note}/modifier`)).form(noteWords.save), { project });
+const talk = `${dossier}/dossier/presentation`;
+
+/** Gives the cover this title, and answers the note's page. */
+async function write(lead: Visitor, title: string): Promise<SeenPage> {
+  await lead.send((await lead.get(`${talk}/modifier?cle=cover`)).form(slideWords.save), {
+    title,
+    notes: 'Aparté',
+  });
+  return lead.get(note);
 }
 
 async function taken(
@@ -45,9 +54,9 @@ story(
     await write(lead, 'Jamais envoyé.');
     await convene(clerk, base);
     const hall = world.visitor();
-    const second = `${base}/points/1/diapositives/2`;
+    const first = `${base}/points/1/diapositives/1`;
     const hidden = await clerk.send((await clerk.get(`${base}/points/1/textes`)).form(w.hideSlides), {});
-    for (const path of [second, `${base}/points/1/diapositives.pdf`])
+    for (const path of [first, `${base}/points/1/diapositives.pdf`])
       assert.equal((await hall.raw(path)).status, 404);
     await clerk.send(hidden.form(w.showSlides), {});
 
@@ -56,15 +65,15 @@ story(
     await accepted(clerk, `${base}/ouverture`);
     await accepted(clerk, `${base}/points/1/ouverture`);
     assert.ok((await hall.get(`${base}/ecran`)).root.querySelector('a[href$="/diapositives/1"]'));
-    (await hall.get(second)).shows('Ouvrir une halle').lacks('Jamais envoyé');
+    (await hall.get(first)).shows('Ouvrir une halle').lacks('Jamais envoyé');
     assert.equal((await hall.get(`${base}/points/1/diapositives/99`)).status, 404);
     await accepted(clerk, `${base}/huis-clos`, { by: 'president', for: '4', against: '0', abstain: '0' });
-    (await hall.get(second)).lacks('Ouvrir une halle');
+    (await hall.get(first)).lacks('Ouvrir une halle');
     await accepted(clerk, `${base}/huis-clos/fin`);
-    (await hall.get(second)).shows('Ouvrir une halle');
+    (await hall.get(first)).shows('Ouvrir une halle');
     await accepted(clerk, `${base}/points/1/scrutin`, { mode: 'ordinary' });
-    (await hall.get(second)).lacks('Ouvrir une halle');
-    assert.match(pdfText(await lead.download(`${note}/diapositives.pdf`)), /Jamais envoyé/);
+    (await hall.get(first)).lacks('Ouvrir une halle');
+    assert.match(pdfText(await lead.download(`${talk}.pdf`)), /Jamais envoyé/);
   },
 );
 
@@ -80,7 +89,7 @@ story('slides follow the clerk’s articles, and drop a supporter who hides', as
   await accepted(lead, `${dossier}/dossier/lettres/${id}/affichage`, { listed: 'no' });
   const slides = pdfText(await world.visitor().download(`${base}/points/1/diapositives.pdf`));
   assert.match(slides, /Ouvrir une halle.*Abeille Fidèle.*Verser la moitié/);
-  assert.doesNotMatch(slides, /Discret|Ce qui est demandé/);
+  assert.doesNotMatch(slides, /Discret|Il est proposé|Aparté/);
   assert.equal(pdfText(await clerk.download(`${text}/diapositives.pdf`)), slides);
 });
 
@@ -129,18 +138,24 @@ for (const isPublic of [true, false])
     },
   );
 
-story('slides drop the card of a champion that is hidden after they were sent', async (world) => {
+story('slides drop a champion’s card or figure that is hidden after they were sent', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
   const { clerk, base } = await taken(world, lead, true);
   const { deck } = await storedRow(world, 'council.item_slides');
   const rank = deck.slides.findIndex((one) => one.kind === 'profiles');
   const [hidden, other] = deck.slides[rank].items.map((one) => one.name);
   await sqlOn(world, `update register.actor set visibility = 'team' where name = $1`, [hidden]);
+  const { figures } = deck.slides[rank].items[1];
+  await hideAllFigures(world, lead, other);
   await convene(clerk, base);
+  const shown = (await world.visitor().get(`${base}/points/1/diapositives/${rank + 1}`)).text;
+  assert.ok(
+    !shown.replace(/\s/g, ' ').includes(`${figures[0].value} ${figures[0].label}`.replace(/\s/g, ' ')),
+  );
   const file = await world.visitor().download(`${base}/points/1/diapositives.pdf`);
   assert.deepEqual(
     [hidden, other].map((name) => pdfText(file).includes(name)),
     [false, true],
   );
-  assert.match(pdfText(file), /du matériel aux usages.*Aledia/s);
+  assert.match(pdfText(file), /de la recherche aux usages.*Avalun/s);
 });

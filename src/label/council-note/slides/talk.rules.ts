@@ -55,7 +55,9 @@ export function partsOf(stored: Plan, proposals: readonly Proposal[]): TalkPart[
 
 /** The speaker's text for each slide of the deck. */
 export function slideNotes({ parts }: Talk): string[] {
-  return parts.flatMap(({ slides, notes }) => slides.map((_, at) => (at === 0 ? notes.join('\n\n') : '')));
+  return parts.flatMap(({ slides, notes }) =>
+    slides.map(({ definition }, at) => [...(at === 0 ? notes : []), definition].filter(Boolean).join('\n\n')),
+  );
 }
 
 /** Totem's sources name the day on which they were read, which is no change. */

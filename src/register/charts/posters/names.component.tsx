@@ -68,7 +68,7 @@ interface AreaProps {
   readonly children: ComponentChildren;
 }
 
-/** A link that can be pressed anywhere in its area. In a document it is a group, by which sent slides drop a name: it must hold no other. */
+/** A link that can be pressed anywhere in its area. In a document it is a group. */
 export function AreaLink({ canvas: { href }, path, area, title, children }: AreaProps): VNode {
   if (!href) return <g data-path={path}>{children}</g>;
   return (

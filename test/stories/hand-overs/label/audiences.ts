@@ -3,7 +3,7 @@ import type { Audience } from '../marks.ts';
 
 const groups = {
   council: ['councillorLink', 'councillorPdf'],
-  slides: ['slides'],
+  slides: ['slides', 'talkPptx'],
   office: ['officePage'],
   filed: ['filedPdf', 'filedZip'],
   expert: ['expertPage', 'expertPdf', 'expertZip'],
@@ -21,7 +21,8 @@ export const readers: readonly Reader[] = Object.values(groups).flat();
 const usualReasons: Readonly<Record<Group, string>> = {
   council:
     'A council’s papers are public and in French. They give the note, the key figures and its own pledges.',
-  slides: 'The slides summarise the note, in French.',
+  slides:
+    'The slides give the key figures, the supporters and the request, in French. Only the PPTX has notes.',
   office: 'The office examines the filed version, of which this is no part.',
   filed: 'It is no part of the filed version.',
   expert: 'Experts score the filed version, of which this is no part.',

@@ -30,6 +30,8 @@ const citation = only(
   'A source is cited by its publisher, French title and address, beside the figure’s own date.',
 );
 
+const onSlide = only(['slides'], 'It is written for the talk.');
+
 export const forms = {
   opening: {
     route: '/candidatures/nouvelle',
@@ -65,7 +67,7 @@ export const forms = {
   answer: {
     route: `${dossier}/questions/:key`,
     fields: {
-      text: marked('Réponse Églantine', examiners),
+      text: marked('Réponse Églantine', examinersAnd('talkPptx')),
       ready: unmarked('It tells the team that the answer is finished.', true),
     },
   },
@@ -98,10 +100,10 @@ export const forms = {
       perimeterEn: marked('Otter basin', compared),
       ownUnitFr: marked('échoppes', keyFigure),
       ownUnitEn: marked('stalls', compared),
-      sourceTitleFr: marked('Enquête Jonquille', examinersAnd('committee', 'council')),
+      sourceTitleFr: marked('Enquête Jonquille', keyFigure),
       sourceTitleEn: marked('Badger survey', citation),
-      sourcePublisher: marked('Institut Kermès', examinersAnd('committee', 'council')),
-      sourceUrl: marked('https://lilas.invalid/', examinersAnd('council')),
+      sourcePublisher: marked('Institut Kermès', keyFigure),
+      sourceUrl: marked('https://lilas.invalid/', examinersAnd('council', 'talkPptx')),
       sourcePublished: marked('2025-02', citation, 'février 2025'),
       mark: marked('P', examiners, /Jonquille rapporté|acteurs\. Chiffre rapporté/),
       standing: marked(
@@ -220,11 +222,23 @@ export const forms = {
     route: `${dossier}/notes`,
     fields: {
       council: unmarked('It is the owner of the council’s pledge, which is marked.', council),
-      project: marked('Projet Orchidée', only(['council', 'slides'])),
+      project: marked('Projet Orchidée', only(['council', 'talkPptx'])),
       'pledges-1-wording': marked('Financer le salon Pivoine', councilPledge),
       'pledges-1-kind': unmarked('Money is shown by its amount.', 'cash'),
       'pledges-1-amount': marked('85 463', councilPledge),
       'pledges-1-due': marked('2030-06', councilPledge, 'juin 2030'),
+    },
+  },
+  slide: {
+    route: `${dossier}/presentation/ajout`,
+    fields: {
+      title: marked('Ambition Magnolia', onSlide),
+      'figures-1-value': marked('96 571', onSlide),
+      'figures-1-label': marked('ateliers Capucine', onSlide),
+      text: marked('Texte Primevère', onSlide),
+      source: marked('Étude Anémone', onSlide),
+      minutes: unmarked('Only the team’s page adds up the time.'),
+      notes: marked('Aparté Coquelicot', only(['talkPptx'], 'Only the speaker reads the notes.')),
     },
   },
   outsideVote: {

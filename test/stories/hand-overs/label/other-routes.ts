@@ -16,6 +16,7 @@ export const otherRoutes: Readonly<Record<string, string>> = {
     'dossier/lettres/:id/adresse',
     'dossier/lettres/:id/pdf',
     'dossier/notes/:id/modifier',
+    'dossier/presentation/modifier',
     'dossier/questions/:key/versions/:number',
   ]),
   ...because('It removes something.', [
@@ -54,6 +55,7 @@ export const otherRoutes: Readonly<Record<string, string>> = {
   ]),
   ...because('It organises the team’s own work.', [
     'dossier/equipe',
+    'dossier/presentation',
     'dossier/questions/:key/responsable',
     'dossier/responsables',
   ]),

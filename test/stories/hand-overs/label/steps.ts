@@ -43,6 +43,7 @@ export async function writeDossier(world: World, filler: Filler): Promise<Applic
     ['target', 'engagements'],
     ['invitation', 'lettres'],
     ['letter', 'lettres/ajout'],
+    ['slide', 'presentation/ajout'],
     ['outsideVote', 'deliberations'],
   ] as const)
     await filler.fill(lead, name, `${path}/${page}`);
