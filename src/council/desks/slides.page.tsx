@@ -3,7 +3,7 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { drawSlides } from '#kit/pdf/slide-layout.ts';
 import { page } from '#kit/ui/page.tsx';
-import { SlidePicture, SlideText } from '#kit/ui/slide.tsx';
+import { SlidePicture, SlideText } from '#kit/ui/slide/slide.tsx';
 import { itemPapersWords } from '../agenda/papers.messages.ts';
 import { itemPapersPath } from '../agenda/papers.rules.ts';
 import { SpeakerClock } from '../debate/speakers.component.tsx';

@@ -38,7 +38,8 @@ function addChart(slide: library.default.Slide, chart: ChartShape, title: string
     barDir: chart.isUpright ? 'col' : 'bar',
     barGapWidthPct: 45,
     chartColors: barColours(chart).map(hex),
-    catAxisOrientation: chart.isUpright ? 'minMax' : 'maxMin',
+    // The first bar goes at the top. The library's types lack this value, which it writes as it is given.
+    catAxisOrientation: (chart.isUpright ? 'minMax' : 'maxMin') as 'minMax',
     catAxisLabelFontSize: 16,
     catAxisLabelColor: hex(inks.text),
     catAxisLineShow: false,
@@ -75,7 +76,7 @@ function addShape(slide: library.default.Slide, shape: Shape, title: string): vo
   } else if (shape.role === 'title')
     slide.addText([{ text: xmlCharacters(shape.text), options: textStyle(shape) }], { placeholder: 'title' });
   // The layout numbers the slides, so that the numbers follow when they are moved.
-  else if (shape.x !== numberArea.x)
+  else if (shape.role !== 'number')
     slide.addText(xmlCharacters(shape.text), { ...inches(shape), ...textStyle(shape) });
 }
 

@@ -51,7 +51,7 @@ function drawSlide(slide: Slide, number: number, footer: string, materials: Mate
       colour: inks.soft,
       valign: 'bottom',
     }),
-    ...written(String(number), numberArea, 14, { colour: inks.soft, align: 'right', role: 'decoration' }),
+    ...written(String(number), numberArea, 14, { colour: inks.soft, align: 'right', role: 'number' }),
   ];
   return { fill: inks.white, shapes };
 }

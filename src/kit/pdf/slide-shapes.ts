@@ -1,5 +1,5 @@
 // What a slide is drawn with. Positions are in points, so that a page, a PDF and a PPTX show the same.
-import { nameWidth } from '../base/name-width.ts';
+import { nameWidth } from './name-width.ts';
 import type { SlideBar } from './slides.ts';
 
 export const slideSize = { w: 960, h: 540 } as const;
@@ -20,8 +20,8 @@ interface TextStyle {
   readonly isBold: boolean;
   readonly align: 'left' | 'center' | 'right';
   readonly valign: 'top' | 'middle' | 'bottom';
-  /** Initials and page numbers are decoration, which a screen reader skips. */
-  readonly role: 'title' | 'text' | 'decoration';
+  /** A screen reader skips the slide's number, and decoration such as initials. */
+  readonly role: 'title' | 'text' | 'number' | 'decoration';
 }
 
 export type TextShape = Area &

@@ -9,7 +9,7 @@
   show heading: one => block(one.body)
   show title: one => block(one.body)
   set align((left: left, center: center, right: right).at(it.align) + (top: top, middle: horizon, bottom: bottom).at(it.valign))
-  if it.role == "decoration" { pdf.artifact(body) } else if it.role == "text" { par(body) } else if is-cover { title(body) } else { heading(level: 1, body) }
+  if it.role in ("number", "decoration") { pdf.artifact(body) } else if it.role == "text" { par(body) } else if is-cover { title(body) } else { heading(level: 1, body) }
 }
 
 #for (rank, slide) in data.slides.enumerate() {

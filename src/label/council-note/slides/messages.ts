@@ -20,8 +20,8 @@ export const slideWords = {
   time: { fr: (minutes: number) => `${minutes}\u00a0min`, en: (minutes: number) => `${minutes}\u00a0min` },
   notes: { fr: 'Texte et notes', en: 'Text and notes' },
   powerPoint: { fr: 'Télécharger pour PowerPoint', en: 'Download for PowerPoint' },
-  audience: { fr: 'Public :', en: 'Audience:' },
-  otherAudience: { fr: 'Un jury ou un autre auditoire', en: 'A jury or a board' },
+  audience: { fr: 'Devant :', en: 'For:' },
+  otherAudience: { fr: 'Un jury ou un autre public', en: 'Another audience' },
   whoReads: {
     fr: 'Les notes reprennent les réponses du dossier en entier. Seul le fichier PowerPoint les contient : ni le PDF, ni les diapositives envoyées à un conseil.',
     en: 'The slides are in French. The notes hold the application’s answers in full. Only the PowerPoint file has them: the PDF and the slides sent to a council do not.',

@@ -11,7 +11,7 @@ import type { DrawnSlide } from '#kit/pdf/slide-shapes.ts';
 import { renderSlides } from '#kit/pdf/slides-pdf.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { SlidePicture, SlideText } from '#kit/ui/slide.tsx';
+import { SlidePicture, SlideText } from '#kit/ui/slide/slide.tsx';
 import { findingsPath } from '#register/public.ts';
 import { dossierFrame } from '../../candidatures/navigation.component.tsx';
 import { arrangeForm, loadTalk, pathIn, type TeamTalk } from './forms.page.ts';

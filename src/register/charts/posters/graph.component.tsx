@@ -1,8 +1,8 @@
 // The links as a picture: a card for each of the most linked organisations, with the others around it.
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { nameWidth } from '#kit/base/name-width.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { nameWidth } from '#kit/pdf/name-width.ts';
 import { kinds, type RelationType, relationTypes } from '../../core/vocabulary.rules.ts';
 import type { GraphView } from '../graph.queries.ts';
 import type { ActorGraph, Hub } from '../graph.rules.ts';

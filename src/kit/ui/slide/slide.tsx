@@ -1,6 +1,6 @@
 // A slide on a page: a picture for the eye, and its words for a screen reader or a small screen.
 import type { VNode } from 'preact';
-import { withChartsDrawn } from '../pdf/slide-charts.ts';
+import { withChartsDrawn } from '../../pdf/slide-charts.ts';
 import {
   type DrawnSlide,
   lineHeight,
@@ -8,8 +8,8 @@ import {
   type Shape,
   slideSize,
   type TextShape,
-} from '../pdf/slide-shapes.ts';
-import { type Slide, slideLines } from '../pdf/slides.ts';
+} from '../../pdf/slide-shapes.ts';
+import { type Slide, slideLines } from '../../pdf/slides.ts';
 
 function textLines(shape: TextShape): VNode[] {
   const { x, y, w, h, size, colour, isBold } = shape;
