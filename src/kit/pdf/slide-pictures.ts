@@ -93,7 +93,7 @@ function band(one: SlideBand, row: Area, colour: string, materials: Materials): 
   return [
     box(row, inks.pale, 8),
     box({ ...row, w: head }, colour, 8),
-    ...written(one.label, { ...row, x: row.x + 16, w: head - 28 }, 24, white),
+    ...written(one.label, { x: row.x + 16, y: row.y + 8, w: head - 28, h: row.h - 16 }, 24, white),
     ...written(one.note, rest, 20),
     ...cells.flatMap(([name, cell]) => named(name, cell, side, 18, materials)),
   ];

@@ -5,6 +5,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { championSlugs, type Landscape, leadingFirst, readLandscape } from '../charts/landscape.queries.ts';
 import { type Group, groupNames, isSupport } from '../charts/landscape.rules.ts';
+import { landscapeWords } from '../charts/messages.ts';
 import { bandColours, landscapeTitle } from '../charts/posters/landscape.component.tsx';
 import type { ActorName } from '../core/actor.rules.ts';
 import { isClosedOn } from '../core/closure.rules.ts';
@@ -31,6 +32,8 @@ export interface Leaders {
   readonly title: string;
   readonly note: FindingNote;
   readonly hasLayers: boolean;
+  /** What must be read with the rows, in French. It may be blank. */
+  readonly remark: string;
   /** Each organisation counts in one. Their names are the leading ones. */
   readonly rows: readonly Row[];
   /** The count of each of the landscape's boxes, in French. */
@@ -88,6 +91,7 @@ export async function readLeaders(reader: Ctx): Promise<Leaders> {
     title: titleOf(landscape, hasLayers),
     note: { definition: blockWords.organisationsDefinition, perimeter, source: blockWords.directory, day },
     hasLayers,
+    remark: hasLayers ? '' : landscapeWords.once.fr,
     rows: rowsOf(landscape, hasLayers).map((row) => {
       const held = new Set(row.names.map(({ slug }) => slug));
       return { ...row, names: ranked.filter(({ slug }) => held.has(slug)).slice(0, namesInRow) };

@@ -64,7 +64,7 @@ export const arrangeForm: DeclaredForm<TeamTalk> = fieldForm({
   act: ({ ctx }, { candidature, proposed, key }, sent) =>
     arrangeSlide(ctx, { candidatureId: candidature.id, proposed, once: sent.key }, key, sent.values.way),
   refusals: slideRefusals,
-  back: (_, talk) => pathIn(talk),
+  back: (_, talk) => `${pathIn(talk)}#diapositive-${talk.key}`,
 });
 
 const timing = {

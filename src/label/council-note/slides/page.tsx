@@ -71,7 +71,7 @@ function Card({
     (way) => way !== false,
   );
   return (
-    <li>
+    <li id={`diapositive-${part.key}`}>
       <h2 class="visually-hidden" lang="fr">
         {part.title}
       </h2>

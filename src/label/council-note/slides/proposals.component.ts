@@ -127,6 +127,7 @@ async function landscapeProposal(
     kind: 'bands',
     title: chain ? sentenceOf(chain, 'fr') : leaders.title,
     items,
+    remark: leaders.remark,
     ...footOf(leaders),
   };
   return [
