@@ -4,6 +4,7 @@ import type { Connection } from '#kit/db/connection.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
 import { hiddenTables } from './hidden-facts.ts';
 import { rowsIn } from './list-steps.ts';
+import { pptxParts } from './pptx-text.ts';
 import { Visitor } from './visitor.ts';
 import type { World } from './world.ts';
 
@@ -72,10 +73,19 @@ async function saidIn(response: Response): Promise<string> {
   return `${response.status} ${headers}\n${body.replace(/(name="once" value=")[^"]*/g, '$1')}`;
 }
 
+/** Without the time at which the file was made, nor the numbers that a process gives to its charts. */
+function undated(xml: string): string {
+  return xml.replace(/(<dcterms:(?:created|modified)[^>]*>)[^<]*|(chart|Worksheet)\d+(?=\.x)/g, '$1$2');
+}
+
 /** Workbooks, Word files and slides are compressed: a secret would not show in their bytes. */
 async function textIn(bytes: Buffer, type: string | null): Promise<string> {
   if (type === mediaTypes.xlsx) return (await rowsIn(bytes)).join('\n');
-  if (type === mediaTypes.zip || type === mediaTypes.pptx) {
+  if (type === mediaTypes.pptx)
+    return pptxParts(bytes)
+      .map(([, xml]) => undated(xml))
+      .join('\n');
+  if (type === mediaTypes.zip) {
     const entries = Object.entries(unzipSync(bytes)).map(async ([name, content]) => {
       const inner = Object.entries(mediaTypes).find(([ending]) => name.endsWith(`.${ending}`))?.[1] ?? null;
       return `${name}\n${await textIn(Buffer.from(content), inner)}`;
@@ -84,6 +94,6 @@ async function textIn(bytes: Buffer, type: string | null): Promise<string> {
   }
   if (type !== mediaTypes.docx) return bytes.toString('utf8');
   return Object.values(unzipSync(bytes))
-    .map((part) => strFromU8(part).replace(/(<dcterms:(?:created|modified)[^>]*>)[^<]*/g, '$1'))
+    .map((part) => undated(strFromU8(part)))
     .join('\n');
 }
