@@ -22,9 +22,12 @@ function tsquery(terms: readonly SoughtTerm[], operator: '&' | '|', mark: '' | '
   return terms.map((one) => `(${term(one)})`).join(operator);
 }
 
-/** The posts whose last version matches. */
+/**
+ * The posts whose last version matches. The subquery hides the words from the planner: for a word of most posts it would leave
+ * the index, and compute each post's words again.
+ */
 function holding(query: string): RawBuilder<boolean> {
-  return sql`post.id in (select post_id from site.post_version as version where ${words} @@ ${query}::tsquery
+  return sql`post.id in (select post_id from site.post_version as version where ${words} @@ (select ${query}::tsquery)
     and not exists (select from site.post_version where post_id = version.post_id and number > version.number))`;
 }
 
