@@ -51,7 +51,12 @@ onPeople('an imported list gives the addresses that were copied from a mail prog
   ];
   await importWorkshops(await world.enter('mandate/territory-lead'), 0, rows.join('\n'));
   const contacts = await storedRows(world, 'register.contact', {});
-  assert.deepEqual(contacts.map((one) => one['email']).sort(), ['ana@exemple.invalid', sara]);
+  assert.deepEqual(contacts.map((one) => one['email']).sort(), [
+    'ana@exemple.invalid',
+    'paul@exemple.invalid',
+    sara,
+    sara,
+  ]);
 });
 
 onPeople('a photograph that is heavier than a logo becomes one', async (world) => {
