@@ -18,7 +18,6 @@ export const councilNoteData: DataDeclaration = {
     'label.talk': {
       plain: 'candidature_id',
       text: 'slides',
-      page: "(select '/candidatures/' || slug from label.candidature where id = candidature_id) || '/dossier/presentation'",
     },
   },
 };
