@@ -51,7 +51,7 @@ test('without scripts, the perimeter and the year are changed, and a number open
   await page.locator('.figures').getByRole('link', { name: 'Étudiants inscrits', exact: true }).click();
   await page.getByRole('heading', { name: 'Étudiants inscrits, 2018-2019' }).waitFor();
   await page.getByRole('link', { name: 'Revenir au tableau de bord' }).click();
-  await page.locator('#perimetre').waitFor();
+  await page.locator('.view-head summary').waitFor();
   await context.close();
 });
 

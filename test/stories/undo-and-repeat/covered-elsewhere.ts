@@ -34,6 +34,11 @@ export const undoneElsewhere: readonly Exemption[] = [
     '/territoire/evenements/:id/annulation',
   ],
   [
+    'src/label/council-note/slides/talk.story.test.ts',
+    'a team without a council adds, orders, corrects and removes slides',
+    'slide.restored',
+  ],
+  [
     'src/site/posts/publishing.story.test.ts',
     'posts are deleted, one or a selection, and come back as they were',
     '/actualites/gestion/liste/selection/retablissement',
