@@ -67,3 +67,10 @@ test('the proxies that are trusted follow the listening address, unless TRUSTED_
   assert.deepEqual(trusted([...open, '--behind-proxy']), ['loopback', 'uniquelocal']);
   assert.deepEqual(trusted(['--behind-proxy'], { TRUSTED_PROXIES: '192.0.2.1' }), ['192.0.2.1']);
 });
+
+test('a command takes its own options wherever they stand, and refuses those of another', () => {
+  const { name, options, faults } = readCall(['--out', 'a.tar.gz', 'backup', '--lang=en'], {});
+  assert.deepEqual([name, 'out' in options && options.out, faults], ['backup', 'a.tar.gz', []]);
+  const wrong = 'register import --out a.csv --replace=no --published 2026 --department'.split(' ');
+  assert.deepEqual(readCall(wrong, {}).faults, ['--out', '--replace', '--department', '--published 2026']);
+});

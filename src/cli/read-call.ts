@@ -1,5 +1,4 @@
 import { resolve } from 'node:path';
-import { parseArgs } from 'node:util';
 import { logLevels, type Settings } from '#app/settings.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { defaultSender, readMailOAuth } from '#kit/context/mail-settings.ts';
@@ -11,199 +10,68 @@ import { isLoopback, isLoopbackUrl } from '#people/core/demo.rules.ts';
 import { readOidcSettings } from '#people/oidc/provider.rules.ts';
 import { readDatasetAddresses } from '#sirene/online/datasets.rules.ts';
 import { rechercheEntreprisesBase } from '#sirene/online/recherche-entreprises.gateway.ts';
-import type { FundingCall } from './commands/funding-export.ts';
-import type { DiffCall } from './commands/register-diff.ts';
-import type { LookupCall } from './commands/register-lookup.ts';
-import type { RestoreCall } from './commands/restore.ts';
-import type { BundleCall } from './commands/verify-bundle.ts';
+import { type CommandName, type Options, readOptions } from './command-options.ts';
 import { serverUrlOf } from './database-url.ts';
 
 /** One call of the command line, read and checked: what is wrong with it is kept in `faults`, all at once. */
-export interface Call {
+export interface Call<Name extends CommandName = CommandName> {
+  /** The command, which may be unknown. */
+  readonly name: string;
   readonly words: readonly string[];
+  readonly options: Options<Name>;
   readonly lang: Lang;
   readonly json: boolean;
-  readonly help: boolean;
   /** `--empty` or its variable was given. */
   readonly empty: boolean;
   /** At a first start. */
   readonly installsExample: boolean;
-  readonly out: string;
-  /** `--out` without its default. */
-  readonly backupFile: string | null;
-  /** The published file of votes to count again, « - » for standard input; null: the journal is what is verified. */
-  readonly sitting: string | null;
-  /** The saved checkpoint that `verify` checks, « - » for standard input. */
-  readonly checkpoint: string | null;
-  readonly bundle: BundleCall;
-  readonly restore: RestoreCall;
-  /** The files of `register match`; null where none was named. */
-  readonly match: {
-    readonly against: string | null;
-    readonly queries: string | null;
-    readonly out: string | null;
-  };
-  /** The file of `register contours`, and what is said of it. */
-  readonly contours: {
-    readonly file: string | null;
-    readonly source: string | null;
-    readonly date: string | null;
-    readonly licence: string | null;
-  };
-  /** The files of `register import`, and what is said of them; null where nothing was. */
-  readonly stock: StockCall;
-  /** Who `register lookup` looks for. */
-  readonly lookup: LookupCall;
-  /** The files that `register diff` compares. */
-  readonly diff: DiffCall;
-  readonly funding: FundingCall;
-  /** The slug of a label, for `network add`. */
-  readonly label: string | null;
-  /** The options of `token create`, as typed. */
-  readonly token: Readonly<Record<'scope' | 'name' | 'days', string | null>>;
+  /** `--as`, of `start` and `restore`. */
+  readonly mode: 'live' | 'copy' | null;
   /** Who becomes administrator at this start; null for nobody new. */
   readonly administrator: string | null;
   readonly settings: Settings;
   readonly faults: readonly string[];
 }
 
-/** What `register import` is asked. */
-export interface StockCall {
-  readonly legalUnits: string | null;
-  readonly establishments: string | null;
-  /** The day of the edition, YYYY-MM-DD. */
-  readonly published: string | null;
-  readonly title: string | null;
-  /** Why natural persons are to be kept. */
-  readonly personsReason: string | null;
-  /** Every `--department` and `--perimeter`, as typed. */
-  readonly perimeter: readonly string[];
-  readonly replace: boolean;
-}
-
 type Environment = Readonly<Record<string, string | undefined>>;
-
-const options = {
-  port: { type: 'string' },
-  host: { type: 'string' },
-  data: { type: 'string' },
-  out: { type: 'string' },
-  administrator: { type: 'string' },
-  sitting: { type: 'string' },
-  checkpoint: { type: 'string' },
-  against: { type: 'string' },
-  bundle: { type: 'string' },
-  issuer: { type: 'string' },
-  act: { type: 'string' },
-  dossier: { type: 'string' },
-  queries: { type: 'string' },
-  name: { type: 'string' },
-  commune: { type: 'string' },
-  website: { type: 'string' },
-  before: { type: 'string' },
-  after: { type: 'string' },
-  key: { type: 'string' },
-  source: { type: 'string' },
-  date: { type: 'string' },
-  licence: { type: 'string' },
-  'legal-units': { type: 'string' },
-  establishments: { type: 'string' },
-  published: { type: 'string' },
-  title: { type: 'string' },
-  'natural-persons': { type: 'string' },
-  department: { type: 'string', multiple: true },
-  perimeter: { type: 'string', multiple: true },
-  replace: { type: 'boolean' },
-  format: { type: 'string' },
-  books: { type: 'string' },
-  year: { type: 'string' },
-  scope: { type: 'string' },
-  days: { type: 'string' },
-  label: { type: 'string' },
-  identity: { type: 'string' },
-  as: { type: 'string' },
-  obligations: { type: 'string' },
-  'from-bucket': { type: 'boolean' },
-  all: { type: 'boolean' },
-  lang: { type: 'string' },
-  demo: { type: 'boolean' },
-  empty: { type: 'boolean' },
-  'temporary-disk': { type: 'boolean' },
-  'behind-proxy': { type: 'boolean' },
-  json: { type: 'boolean' },
-  help: { type: 'boolean', short: 'h' },
-} as const;
 
 /** Reads the words and options of a call, and the settings from the environment. Pure: the environment is an argument. */
 export function readCall(args: readonly string[], env: Environment): Call {
-  const { values, positionals, tokens } = parseArgs({
-    args: [...args],
-    options,
-    allowPositionals: true,
-    strict: false,
-    tokens: true,
-  });
-  const faults = tokens.flatMap((one) =>
-    one.kind === 'option' && !(one.name in options) ? one.rawName : [],
-  );
-  const text = (name: keyof typeof options): string | null => {
-    const value = values[name];
-    if (typeof value === 'string') return value;
-    if (value === true && options[name].type === 'string') faults.push(`--${name}`);
-    return null;
-  };
-  const port = Number(text('port') ?? env['PORT'] ?? '3000');
+  const faults: string[] = [];
+  const { name, words, values: options } = readOptions(args, faults);
+  const port = Number(options.port ?? env['PORT'] ?? '3000');
   if (!Number.isInteger(port) || port < 0 || port > 65535)
-    faults.push(`--port ${text('port') ?? env['PORT']}`);
-  const [lang, out] = [text('lang'), text('out')];
+    faults.push(`--port ${options.port ?? env['PORT']}`);
+  const { lang } = options;
   if (lang !== null && lang !== 'fr' && lang !== 'en') faults.push(`--lang ${lang}`);
-  const administrator = text('administrator')?.trim().toLowerCase() ?? null;
+  const own: Partial<Options<'start'> & Options<'register import'>> = options;
+  const administrator = own.administrator?.trim().toLowerCase() ?? null;
   if (administrator !== null && !/^[^@\s]+@[^@\s]+$/.test(administrator))
     faults.push(`--administrator ${administrator}`);
-  const stock = {
-    legalUnits: text('legal-units'),
-    establishments: text('establishments'),
-    published: text('published'),
-    title: text('title'),
-    personsReason: text('natural-persons')?.trim() || null,
-    perimeter: [values['department'] ?? [], values['perimeter'] ?? []]
-      .flat()
-      .map((one) => (typeof one === 'string' ? one : '?')),
-    replace: values['replace'] === true,
-  };
-  if (stock.published !== null && !isDay(stock.published)) faults.push(`--published ${stock.published}`);
-  const all = values['all'] === true;
-  const host = text('host') ?? env['HOST'] ?? 'localhost';
+  if (typeof own.published === 'string' && !isDay(own.published)) faults.push(`--published ${own.published}`);
+  const mode = own.as === 'live' || own.as === 'copy' ? own.as : null;
+  if ((own.as ?? null) !== mode) faults.push(`--as ${own.as} (live, copy)`);
+  const host = options.host ?? env['HOST'] ?? 'localhost';
   return {
-    words: positionals,
+    name,
+    words,
+    options,
     lang: lang === 'en' || lang === 'fr' ? lang : languageOf(env),
-    json: values['json'] === true,
-    help: values['help'] === true,
-    ...contentOf(env, host, values, faults),
-    out: out ?? './export',
-    backupFile: out,
-    restore: restoreOf(text, values['from-bucket'] === true, faults),
-    ...verifiedFiles(text),
-    match: { against: text('against'), queries: text('queries'), out },
-    contours: contoursOf(positionals[2] ?? null, text),
-    stock,
-    lookup: { name: text('name'), commune: text('commune'), website: text('website') },
-    diff: { before: text('before'), after: text('after'), key: text('key'), out },
-    funding: { format: text('format'), books: text('books'), year: text('year'), all, out },
-    label: text('label'),
-    token: { scope: text('scope'), name: text('name'), days: text('days') },
+    json: options.json,
+    ...contentOf(env, host, options, faults),
+    mode,
     administrator,
     faults,
     settings: {
       port,
       host,
-      ...storageOf(env, text('data')),
-      temporaryDisk: values['temporary-disk'] === true,
+      ...storageOf(env, options.data),
+      temporaryDisk: options['temporary-disk'],
       exampleYear: readSwitch('TOTEM_EXAMPLE_YEAR', env['TOTEM_EXAMPLE_YEAR'], faults) ?? true,
-      ...exposureOf(env, host, values['demo'] === true),
+      ...exposureOf(env, host, options.demo),
       basemap: env['TOTEM_BASEMAP'] ? resolve(env['TOTEM_BASEMAP']) : null,
       smtpOAuth: readMailOAuth(env, faults),
-      trustedProxies: trustedProxiesOf(env, host, values['behind-proxy'] === true, faults),
+      trustedProxies: trustedProxiesOf(env, host, options['behind-proxy'], faults),
       ...operationOf(env, faults),
       ...bucketsOf(env, faults),
       oidc: readOidcSettings(env, faults),
@@ -212,34 +80,10 @@ export function readCall(args: readonly string[], env: Environment): Call {
   };
 }
 
-function restoreOf(
-  text: (name: keyof typeof options) => string | null,
-  fromBucket: boolean,
-  faults: string[],
-): RestoreCall {
-  const given = text('as');
-  const mode = given === 'live' || given === 'copy' ? given : null;
-  if (given !== mode) faults.push(`--as ${given} (live, copy)`);
-  return { identity: text('identity'), fromBucket, mode, obligations: text('obligations') };
-}
-
-function contoursOf(
-  file: string | null,
-  text: (name: keyof typeof options) => string | null,
-): Call['contours'] {
-  return { file, source: text('source'), date: text('date'), licence: text('licence') };
-}
-
-function verifiedFiles(
-  text: (name: keyof typeof options) => string | null,
-): Pick<Call, 'sitting' | 'checkpoint' | 'bundle'> {
-  const bundle = {
-    bundle: text('bundle'),
-    issuer: text('issuer'),
-    act: text('act'),
-    dossier: text('dossier'),
-  };
-  return { sitting: text('sitting'), checkpoint: text('checkpoint'), bundle };
+function readRanges(name: string, given: string | undefined, faults: string[]): string[] {
+  const ranges = (given ?? '').split(/[\s,]+/).filter(Boolean);
+  for (const range of ranges) if (!isProxyRange(range)) faults.push(`${name} ${range}`);
+  return ranges;
 }
 
 /** Null when the variable is blank, or wrong. */
@@ -302,8 +146,7 @@ function trustedProxiesOf(
   isBehindProxy: boolean,
   faults: string[],
 ): string[] {
-  const named = (env['TRUSTED_PROXIES'] ?? '').split(/[\s,]+/).filter(Boolean);
-  for (const range of named) if (!isProxyRange(range)) faults.push(`TRUSTED_PROXIES ${range}`);
+  const named = readRanges('TRUSTED_PROXIES', env['TRUSTED_PROXIES'], faults);
   if (named.length > 0) return named;
   if (isBehindProxy) return ['loopback', 'uniquelocal'];
   return isLoopback(host) ? ['loopback'] : [];
@@ -325,10 +168,8 @@ function operationOf(
   | 'mailLimits'
   | 'visitorWaitMs'
 > {
-  const webhookAllow = (env['TOTEM_WEBHOOK_ALLOW'] ?? '').split(/[\s,]+/).filter(Boolean);
-  for (const range of webhookAllow) if (!isProxyRange(range)) faults.push(`TOTEM_WEBHOOK_ALLOW ${range}`);
-  const networkAllow = (env['TOTEM_NETWORK_ALLOW'] ?? '').split(/[\s,]+/).filter(Boolean);
-  for (const range of networkAllow) if (!isProxyRange(range)) faults.push(`TOTEM_NETWORK_ALLOW ${range}`);
+  const webhookAllow = readRanges('TOTEM_WEBHOOK_ALLOW', env['TOTEM_WEBHOOK_ALLOW'], faults);
+  const networkAllow = readRanges('TOTEM_NETWORK_ALLOW', env['TOTEM_NETWORK_ALLOW'], faults);
   const port = env['METRICS_PORT'] || null;
   if (port !== null && (!/^\d+$/.test(port) || Number(port) > 65535)) faults.push(`METRICS_PORT ${port}`);
   const level = env['TOTEM_LOG'] || 'warn';
@@ -388,8 +229,7 @@ function bucketsOf(env: Environment, faults: string[]): Pick<Settings, 's3' | 'b
     faults.push('TOTEM_BACKUP_S3_BUCKET = S3_BUCKET');
   const publicKey = env['TOTEM_BACKUP_PUBLIC_KEY']?.trim() || null;
   if (publicKey && !/^age1[a-z\d]{58,}$/.test(publicKey)) faults.push('TOTEM_BACKUP_PUBLIC_KEY (age1…)');
-  const allowed = (env['TOTEM_BACKUP_ALLOW'] ?? '').split(/[\s,]+/).filter(Boolean);
-  for (const range of allowed) if (!isProxyRange(range)) faults.push(`TOTEM_BACKUP_ALLOW ${range}`);
+  const allowed = readRanges('TOTEM_BACKUP_ALLOW', env['TOTEM_BACKUP_ALLOW'], faults);
   const isOn = readSwitch('TOTEM_BACKUP', env['TOTEM_BACKUP'], faults) ?? true;
   const allowsDownload = readSwitch('TOTEM_BACKUP_DOWNLOAD', env['TOTEM_BACKUP_DOWNLOAD'], faults) ?? false;
   return { s3: files, backup: { isOn, folder, s3, publicKey, allowed, allowsDownload } };

@@ -12,6 +12,7 @@ import { FolderInUse } from '#kit/db/folder-lock.ts';
 import { embeddedMajor, OtherPostgresVersion } from '#kit/db/pglite-version.ts';
 import { BasemapFault } from '#kit/http/basemap.ts';
 import { backupWords } from './backup/messages.ts';
+import { type CommandName, isCommand } from './command-options.ts';
 import { type ExitCode, fail, type Io } from './io.ts';
 import { commandWords } from './messages.ts';
 import type { Call } from './read-call.ts';
@@ -21,10 +22,10 @@ export interface Surroundings {
   readonly untilStopped: () => Promise<void>;
 }
 
-type Command = (call: Call, around: Surroundings) => Promise<ExitCode>;
+type Command<Name extends CommandName> = (call: Call<Name>, around: Surroundings) => Promise<ExitCode>;
 
 // Each brings only what it needs: a rule asked of standard input answers before the whole program would be read.
-const commands: Readonly<Record<string, Command>> = {
+const commands: { readonly [Name in CommandName]: Command<Name> } = {
   start: async (call, { io, untilStopped }) => {
     const { startCommand } = await import('./commands/start.ts');
     const { restartingAfterRestore } = await import('./follow-restore.ts');
@@ -36,51 +37,63 @@ const commands: Readonly<Record<string, Command>> = {
   network: async (call, { io }) => (await import('./commands/network.ts')).networkCommand(call, io),
   migrate: async ({ settings }, { io }) =>
     (await import('./commands/migrate.ts')).migrateCommand(settings, io),
-  backup: async ({ settings, backupFile }, { io }) =>
-    (await import('./commands/backup.ts')).backupCommand(settings, io, backupFile),
-  restore: async ({ settings, words, restore }, { io }) =>
-    (await import('./commands/restore.ts')).restoreCommand(settings, io, words.slice(1), restore),
-  keys: async ({ settings, words, contours }, { io }) =>
-    (await import('./commands/keys.ts')).keysCommand(settings, io, words.slice(1), contours.date),
+  backup: async ({ settings, options }, { io }) =>
+    (await import('./commands/backup.ts')).backupCommand(settings, io, options.out),
+  restore: async ({ settings, words, options, mode }, { io }) =>
+    (await import('./commands/restore.ts')).restoreCommand(settings, io, words.slice(1), {
+      ...options,
+      fromBucket: options['from-bucket'],
+      mode,
+    }),
+  keys: async ({ settings, words, options }, { io }) =>
+    (await import('./commands/keys.ts')).keysCommand(settings, io, words.slice(1), options.date),
   'files accept': async ({ settings }, { io }) =>
     (await import('./commands/files-accept.ts')).acceptFilesCommand(settings, io),
   'example load': async ({ settings }, { io }) =>
     (await import('./commands/example-load.ts')).loadExampleCommand(settings, io),
-  export: async ({ settings, out }, { io }) =>
-    (await import('./commands/export-open-data.ts')).exportOpenData(settings, io, out),
+  export: async ({ settings, options: { out } }, { io }) =>
+    (await import('./commands/export-open-data.ts')).exportOpenData(settings, io, out ?? './export'),
   'champions select': async (_call, { io }) => (await import('./commands/champions.ts')).selectChampions(io),
   'council check': async (_call, { io }) =>
     (await (await import('#council/public.ts')).checkStream(io.input, io.write)) === 0 ? 0 : 1,
-  'funding export': async ({ settings, funding }, { io }) =>
-    (await import('./commands/funding-export.ts')).fundingExport(io, funding, async () =>
+  'funding export': async ({ settings, options }, { io }) =>
+    (await import('./commands/funding-export.ts')).fundingExport(io, options, async () =>
       (await import('./commands/export-open-data.ts')).reader(settings),
     ),
   'label assign': async (_call, { io }) =>
     (await import('./commands/label.ts')).labelCommand(io, (await import('#label/public.ts')).assignInput),
   'label calibrate': async (_call, { io }) =>
     (await import('./commands/label.ts')).labelCommand(io, (await import('#label/public.ts')).calibrateInput),
-  'register contours': async ({ settings, contours }, { io }) =>
-    (await import('./commands/register-contours.ts')).registerContours(settings, io, contours),
-  'register diff': async ({ diff }, { io }) =>
-    (await import('./commands/register-diff.ts')).registerDiff(io, diff),
-  'register export': async ({ settings, out }, { io }) => {
+  'register contours': async ({ settings, words, options }, { io }) =>
+    (await import('./commands/register-contours.ts')).registerContours(settings, io, {
+      ...options,
+      file: words[2] ?? null,
+    }),
+  'register diff': async ({ options }, { io }) =>
+    (await import('./commands/register-diff.ts')).registerDiff(io, options),
+  'register export': async ({ settings, options: { out } }, { io }) => {
     const { registerDataFiles } = await import('#app/open-data/register.ts');
     return (await import('./commands/export-open-data.ts')).exportOpenData(
       settings,
       io,
-      out,
+      out ?? './export',
       registerDataFiles,
     );
   },
-  'register import': async ({ settings, stock }, { io }) =>
-    (await import('./commands/register-import.ts')).registerImport(settings, io, stock),
-  'register lookup': async ({ settings, lookup }, { io }) =>
-    (await import('./commands/register-lookup.ts')).registerLookup(settings, io, lookup),
-  'register match': async ({ match }, { io }) =>
-    (await import('./commands/register-match.ts')).registerMatch(io, match),
-  verify: async ({ settings, sitting, checkpoint, bundle }, { io }) =>
-    Object.values(bundle).some((file) => file !== null)
-      ? (await import('./commands/verify-bundle.ts')).verifyBundle(io, bundle)
+  'register import': async ({ settings, options }, { io }) =>
+    (await import('./commands/register-import.ts')).registerImport(settings, io, {
+      ...options,
+      legalUnits: options['legal-units'],
+      personsReason: options['natural-persons']?.trim() || null,
+      perimeter: [...(options.department ?? []), ...(options.perimeter ?? [])],
+    }),
+  'register lookup': async ({ settings, options }, { io }) =>
+    (await import('./commands/register-lookup.ts')).registerLookup(settings, io, options),
+  'register match': async ({ options }, { io }) =>
+    (await import('./commands/register-match.ts')).registerMatch(io, options),
+  verify: async ({ settings, options: { sitting, checkpoint, bundle, issuer, act, dossier } }, { io }) =>
+    [bundle, issuer, act, dossier].some((file) => file !== null)
+      ? (await import('./commands/verify-bundle.ts')).verifyBundle(io, { bundle, issuer, act, dossier })
       : checkpoint !== null
         ? (await import('./commands/verify-checkpoint.ts')).verifyCheckpointCommand(settings, io, checkpoint)
         : sitting === null
@@ -95,17 +108,16 @@ const commandsForNewFolder: ReadonlySet<string> = new Set(['start', 'restore', '
 export async function runCommand(call: Call, around: Surroundings): Promise<ExitCode> {
   const { io } = around;
   const w = inLang(commandWords, call.lang);
-  const name = nameOf(call.words);
-  if (call.help || name === 'help' || name === '') {
+  const { name, options } = call;
+  if (options.help || name === 'help' || name === '') {
     io.out(w.help);
-    return call.help || name === 'help' ? 0 : 2;
+    return options.help || name === 'help' ? 0 : 2;
   }
   // An option nobody knows leaves its value among the words: say the option, not a command that nobody typed.
   if (call.faults.length > 0) return fail(io, 2, 'BAD_OPTIONS', w.badOptions(call.faults.join(', ')));
-  const command = commands[name];
-  if (!command) return fail(io, 2, 'UNKNOWN_COMMAND', w.unknownCommand(name));
+  if (!isCommand(name)) return fail(io, 2, 'UNKNOWN_COMMAND', w.unknownCommand(name));
   try {
-    return await command(call, around);
+    return await (commands[name] as Command<CommandName>)(call, around);
   } catch (error) {
     if (error instanceof FolderInUse) {
       const say = commandsForNewFolder.has(name) ? w.folderInUse : w.stopServerFirst;
@@ -141,12 +153,4 @@ function sayDiskFull({ shortage }: DiskFull, lang: Lang): string {
   const w = inLang(commandWords, lang);
   if (!shortage) return w.diskFull;
   return w.diskShort(shortage.folder, Math.floor(shortage.free / 1e6), Math.ceil(shortage.needed / 1e6));
-}
-
-/** The words that name a command: those that a file may follow are named by their first two. */
-function nameOf(words: readonly string[]): string {
-  const [first = ''] = words;
-  if (['sign-in-link', 'restore', 'keys', 'token', 'network'].includes(first)) return first;
-  const two = words.slice(0, 2).join(' ');
-  return words.length === 3 && two === 'register contours' ? two : words.join(' ');
 }

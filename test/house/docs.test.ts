@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { test } from 'node:test';
+import { commandOptions, commonOptions } from '#cli/command-options.ts';
 import { features } from './features.ts';
 import { projectFiles as tracked } from './project-files.ts';
 import { root } from './read-imports.ts';
@@ -116,8 +117,8 @@ test('the help and the configuration reference name every variable that the prog
 });
 
 test('the command reference names every command and option', () => {
-  const commands = captures(read('src/cli/run-command.ts'), /^ {2}'?([a-z -]+)'?: async/gm);
-  const options = captures(read('src/cli/read-call.ts'), /^ {2}'?([a-z-]+)'?: \{ type:/gm);
+  const commands = Object.keys(commandOptions);
+  const options = [commonOptions, ...Object.values(commandOptions)].flatMap(Object.keys);
   assertMentions(
     'docs/COMMANDS.md',
     commands.map((name) => `### \`totem ${name}`),

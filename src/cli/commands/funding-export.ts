@@ -2,23 +2,15 @@ import { fundingWords } from '#funding/core/messages.ts';
 import { exportAddress, exportFormats, exportsPath, isYear } from '#funding/exports/files.rules.ts';
 import { exportRefusals } from '#funding/exports/messages.ts';
 import { type Standing, standings } from '#funding/model/envelope.rules.ts';
+import type { Options } from '../command-options.ts';
 import { type ExitCode, fail, type Io } from '../io.ts';
 import { commandWords } from '../messages.ts';
 import type { Reader } from './export-open-data.ts';
 
-/** The options of `funding export` as they were typed; null where one was not. */
-export interface FundingCall {
-  readonly format: string | null;
-  readonly books: string | null;
-  readonly year: string | null;
-  readonly all: boolean;
-  readonly out: string | null;
-}
-
 /** `totem funding export`: one file on standard output, byte for byte what the site serves. */
 export async function fundingExport(
   io: Io,
-  call: FundingCall,
+  call: Options<'funding export'>,
   open: () => Promise<Reader>,
 ): Promise<ExitCode> {
   const { year, all } = call;

@@ -36,7 +36,11 @@ const words = {
   stale: { fr: 'pas à jour', en: 'out of date' },
 } as const;
 
-function readOrder({ words: [, action, typed, ...rest], label, settings }: Call): NetworkOrder | null {
+function readOrder({
+  words: [, action, typed, ...rest],
+  options: { label },
+  settings,
+}: Call<'network'>): NetworkOrder | null {
   const subject = typed ?? null;
   if (rest.length > 0 || (label !== null && action !== 'add')) return null;
   const order = { subject, label, allow: settings.networkAllow ?? [] };
@@ -72,7 +76,7 @@ function lineOf(
 }
 
 /** `totem network add`, `list`, `remove` and `refresh`. A refresh exits with 1 if a site could not be read. */
-export async function networkCommand(call: Call, io: Io): Promise<ExitCode> {
+export async function networkCommand(call: Call<'network'>, io: Io): Promise<ExitCode> {
   const w = inLang(words, io.lang);
   const order = readOrder(call);
   if (!order) return fail(io, 2, 'BAD_OPTIONS', w.usage);

@@ -24,8 +24,7 @@ import {
   unitRow,
 } from '../../../test/harness/stock-files.ts';
 import { onEmpty, story, type World } from '../../../test/harness/world.ts';
-import type { StockCall } from '../read-call.ts';
-import { importFiles } from './register-import.ts';
+import { importFiles, type StockCall } from './register-import.ts';
 
 const folder = filesFolder();
 let files = 0;

@@ -44,7 +44,6 @@ import type { RowCounts } from '#sirene/stock/store.writes.ts';
 import { fileStoreOf } from '../adapters.ts';
 import type { ExitCode, Io } from '../io.ts';
 import { openHome, sayStep } from '../open-home.ts';
-import type { StockCall } from '../read-call.ts';
 import { importWords, refusedColumns } from './register-import.messages.ts';
 
 /** The file where refused rows are given back, each with its line and its reasons: made at the first of them. */
@@ -258,6 +257,20 @@ function selectUnits(
     io.err(w.selected(units.count));
     return { units, key: units.selection(await fingerprint(path)) };
   });
+}
+
+/** What `register import` is asked. */
+export interface StockCall {
+  readonly legalUnits: string | null;
+  readonly establishments: string | null;
+  /** The day of the edition, YYYY-MM-DD. */
+  readonly published: string | null;
+  readonly title: string | null;
+  /** Why natural persons are to be kept. */
+  readonly personsReason: string | null;
+  /** Every `--department` and `--perimeter`, as typed. */
+  readonly perimeter: readonly string[];
+  readonly replace: boolean;
 }
 
 interface FileCall extends StockCall {

@@ -8,7 +8,7 @@ import type { Call } from '../read-call.ts';
 
 /** `totem start`. Opening the database and loading the site's code are the two long steps: they run at the same time. */
 export async function startCommand(
-  { settings, empty, installsExample, administrator, restore }: Call,
+  { settings, empty, installsExample, administrator, mode }: Call,
   io: Io,
   untilStopped: (source: ConnectionSource) => Promise<void>,
 ): Promise<ExitCode> {
@@ -35,7 +35,7 @@ export async function startCommand(
     empty,
     installsExample,
     administrator,
-    mode: restore.mode ?? null,
+    mode,
     untilStopped: () => untilStopped(home.source),
   });
 }

@@ -42,7 +42,11 @@ const words = {
 } as const;
 
 /** The order, or what is wrong with the call. */
-function readOrder({ words: [, action, subject, ...rest], token, lang }: Call): TokenOrder | string {
+function readOrder({
+  words: [, action, subject, ...rest],
+  options: token,
+  lang,
+}: Call<'token'>): TokenOrder | string {
   const w = inLang(words, lang);
   const email = subject?.trim().toLowerCase() ?? null;
   if (rest.length > 0) return w.usage;
@@ -61,7 +65,7 @@ function readOrder({ words: [, action, subject, ...rest], token, lang }: Call): 
 }
 
 /** `totem token create`, `list` and `revoke`. */
-export async function tokenCommand(call: Call, io: Io): Promise<ExitCode> {
+export async function tokenCommand(call: Call<'token'>, io: Io): Promise<ExitCode> {
   const w = inLang(words, io.lang);
   const { settings } = call;
   const order = readOrder(call);

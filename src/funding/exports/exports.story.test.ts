@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { parse } from 'csv-parse/sync';
 import { fundingExport } from '#cli/commands/funding-export.ts';
-import { readCall } from '#cli/read-call.ts';
+import { type Call, readCall } from '#cli/read-call.ts';
 import { present } from '#kit/base/result.ts';
 import { inBatches } from '#kit/formats/csv-stream.ts';
 import { hasSchemaOrSkip, readJsonSchema, schemaAssertion } from '../../../test/harness/schemas.ts';
@@ -124,7 +124,11 @@ async function totem(world: World, options: string) {
   const to = (stream: 'out' | 'err') => (text: string) => {
     said[stream] += text;
   };
-  const { funding, lang, json } = readCall(options.split(' '), {});
+  const {
+    options: funding,
+    lang,
+    json,
+  } = readCall(`funding export ${options}`.split(' '), {}) as Call<'funding export'>;
   const io = { lang, json, out: to('out'), write: to('out'), err: to('err'), input: Readable.from([]) };
   const site = { get: (address: string) => world.visitor().raw(address), close: async () => {} };
   return { code: await fundingExport(io, funding, async () => site), ...said };
