@@ -74,7 +74,7 @@ onPeople('visitors register, wait, cancel by link, and are told of changes', asy
   for (const path of ['/agenda.ics', `/agenda/${id}/evenement.ics`])
     assert.match(
       (await visitor.get(path)).body,
-      /SEQUENCE:4\r\nDTSTART:20261211T080000Z\r\nSTATUS:CANCELLED/,
+      /SEQUENCE:4\r\nDTSTAMP:\w+\r\nDTSTART:20261211T080000Z\r\nSUMMARY.*STATUS:CANCELLED/s,
     );
   assert.match((await visitor.get('/agenda')).text, /Café des start-up.*Annulé/s);
   const copy = await saveForm(

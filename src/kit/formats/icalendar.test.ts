@@ -35,12 +35,25 @@ test('moments are in UTC, texts escaped, an unknown end left out', () => {
     'DTSTART:20261203T173000Z',
     'SUMMARY:Séance \\; « été »\\, 1\\\\2',
     'LOCATION:Hôtel de ville\\,\\nsalle 1',
-    'URL:https://example.org/s',
+    'URL;VALUE=URI:https://example.org/s',
   ])
     assert.ok(lines.includes(line), line);
   assert.ok(!lines.some((line) => line.startsWith('DTEND')));
   const ended = unfolded(written({ end: new Date('2026-12-03T20:00:00Z'), status: 'CANCELLED' }));
   assert.ok(ended.includes('DTEND:20261203T200000Z') && ended.includes('STATUS:CANCELLED'));
+});
+
+test('a name is escaped, control characters are left out, and whole days have no hour', () => {
+  const events = [{ ...event, start: '2026-12-03', end: '2026-12-05', summary: 'a\u0007b' }];
+  const lines = unfolded(iCalendar({ name: 'Conseil,\nséances', product: '-//Totem//FR', events }));
+  for (const line of [
+    'PRODID:-//Totem//FR',
+    'X-WR-CALNAME:Conseil\\,\\nséances',
+    'SUMMARY:a b',
+    'DTSTART;VALUE=DATE:20261203',
+    'DTEND;VALUE=DATE:20261205',
+  ])
+    assert.ok(lines.includes(line), line);
 });
 
 test('a calendar without events is still a calendar', () => {

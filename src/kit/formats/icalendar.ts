@@ -1,3 +1,5 @@
+import ical, { escape as escapeText, ICalEventStatus } from 'ical-generator';
+
 export interface CalendarEvent {
   /** Stable for ever, whatever becomes of the event: `<id>@<host>`. */
   readonly uid: string;
@@ -17,87 +19,37 @@ export interface CalendarEvent {
 }
 
 /** A calendar needs at least one component (RFC 5545 §3.6). A time zone is one that shows nothing. */
-const utcTimeZone = [
-  'BEGIN:VTIMEZONE',
-  'TZID:UTC',
-  'BEGIN:STANDARD',
-  'DTSTART:19700101T000000',
-  'TZOFFSETFROM:+0000',
-  'TZOFFSETTO:+0000',
-  'END:STANDARD',
-  'END:VTIMEZONE',
-];
+const utcTimeZone =
+  'BEGIN:VTIMEZONE\r\nTZID:UTC\r\nBEGIN:STANDARD\r\nDTSTART:19700101T000000\r\n' +
+  'TZOFFSETFROM:+0000\r\nTZOFFSETTO:+0000\r\nEND:STANDARD\r\nEND:VTIMEZONE';
 
-/**
- * A calendar (RFC 5545): moments in UTC, texts escaped, lines of 75 bytes at most folded between characters, CRLF.
- * Only what does not depend on the moment of asking is written, so that the same sittings give the same bytes.
- */
+/** A calendar (RFC 5545). Nothing in it depends on the moment of asking, so the same events give the same bytes. */
 export function iCalendar(calendar: {
   /** Left out for an entry that belongs in the reader's own calendar. */
   readonly name?: string;
   readonly product: string;
   readonly events: readonly CalendarEvent[];
 }): string {
-  const lines = [
-    'BEGIN:VCALENDAR',
-    'VERSION:2.0',
-    `PRODID:${text(calendar.product)}`,
-    'CALSCALE:GREGORIAN',
-    ...(calendar.name ? [`NAME:${text(calendar.name)}`, `X-WR-CALNAME:${text(calendar.name)}`] : []),
-    ...(calendar.events.length === 0 ? utcTimeZone : calendar.events.flatMap(eventLines)),
-    'END:VCALENDAR',
-  ];
-  return lines.map((line) => `${fold(line)}\r\n`).join('');
+  const written = ical({
+    // The library adds the first hyphen, and escapes neither the name nor control characters.
+    prodId: calendar.product.slice(1),
+    name: escapeText(printable(calendar.name ?? ''), false),
+    scale: 'gregorian',
+    events: calendar.events.map((event) => ({
+      ...event,
+      id: event.uid,
+      lastModified: event.stamp,
+      allDay: typeof event.start === 'string',
+      status: ICalEventStatus[event.status],
+      summary: printable(event.summary),
+      location: printable(event.location),
+      description: printable(event.description),
+    })),
+  });
+  const text = `${written}\r\n`;
+  return calendar.events.length > 0 ? text : text.replace(/END:VCALENDAR\r\n$/, `${utcTimeZone}\r\n$&`);
 }
 
-function eventLines(event: CalendarEvent): string[] {
-  return [
-    'BEGIN:VEVENT',
-    `UID:${text(event.uid)}`,
-    `DTSTAMP:${moment(event.stamp)}`,
-    `LAST-MODIFIED:${moment(event.stamp)}`,
-    `SEQUENCE:${event.sequence}`,
-    `DTSTART${bound(event.start)}`,
-    ...(event.end === null ? [] : [`DTEND${bound(event.end)}`]),
-    `STATUS:${event.status}`,
-    `SUMMARY:${text(event.summary)}`,
-    `LOCATION:${text(event.location)}`,
-    `DESCRIPTION:${text(event.description)}`,
-    `URL:${event.url}`,
-    'END:VEVENT',
-  ];
-}
-
-function bound(at: Date | string): string {
-  return typeof at === 'string' ? `;VALUE=DATE:${at.replaceAll('-', '')}` : `:${moment(at)}`;
-}
-
-/** 20261203T173000Z */
-function moment(at: Date): string {
-  return `${at.toISOString().slice(0, 19).replace(/[-:]/g, '')}Z`;
-}
-
-/** RFC 5545 §3.3.11: backslash, semicolon, comma and line ends are escaped; no other control sign may stand. */
-function text(value: string): string {
-  return value
-    .replace(/\\/g, '\\\\')
-    .replace(/[;,]/g, (sign) => `\\${sign}`)
-    .replace(/\r\n|\r|\n/g, '\\n')
-    .replace(/\p{Cc}/gu, ' ');
-}
-
-/** RFC 5545 §3.1: 75 bytes a line, a space before each continuation; never in the middle of a character. */
-function fold(line: string): string {
-  let folded = '';
-  let bytes = 0;
-  for (const character of line) {
-    const size = Buffer.byteLength(character);
-    if (bytes + size > 75) {
-      folded += '\r\n ';
-      bytes = 1;
-    }
-    folded += character;
-    bytes += size;
-  }
-  return folded;
+function printable(text: string): string {
+  return text.replace(/[^\P{Cc}\r\n]/gu, ' ');
 }
