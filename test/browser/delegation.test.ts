@@ -3,12 +3,12 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, test } from 'node:test';
+import { parse } from 'csv-parse/sync';
 import { sql } from 'kysely';
 import { contextOf } from '#app/app.ts';
 import { callPageWords } from '#intake/parts.tsx';
 import { decidingWords } from '#jury/deciding/messages.ts';
 import { nobody } from '#kit/context/viewer.ts';
-import { CsvRecords } from '#kit/formats/csv-records.ts';
 import { applicationWords } from '#outreach/applications/messages.ts';
 import { callWords } from '#outreach/calls/messages.ts';
 import { missionSurveyWords } from '#outreach/mission-survey/messages.ts';
@@ -31,11 +31,11 @@ import { startPeople } from './start-people.ts';
 import { streetOf, type Walker } from './walk.ts';
 
 const list = sharedData('startup_lists/exposantsFRCES2025.csv');
-const records = new CsvRecords(() => ',');
-const exhibitors = records
-  .push(list ? readFileSync(list, 'utf8') : '')
-  .slice(1)
-  .map((record) => records.whole(record))
+const exhibitors = parse(list ? readFileSync(list) : '', {
+  from: 2,
+  relax_quotes: true,
+  relax_column_count: true,
+})
   .filter(([, , pitch, , website]) => pitch && website?.startsWith('http'))
   .slice(0, 12)
   .map(([name = '', , pitch = '', , website = ''], rank) => ({ name, pitch, website, number: rank + 1 }));

@@ -311,7 +311,7 @@ async function importFile(ctx: Ctx, io: Io, { path, file, header }: Step, call: 
       refused.add(
         record.line,
         faults.map((one) => reasonOf(io, one)),
-        file.whole(record),
+        record.cells,
       ),
     unused: (rows) => {
       counts = rows;

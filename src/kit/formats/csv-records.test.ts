@@ -5,11 +5,12 @@ import { detectSeparator } from '../tables/separator.ts';
 import { CsvQuoteOpen, CsvRecords } from './csv-records.ts';
 
 /** Read in pieces of this many signs. */
-function read(text: string, size: number) {
+async function read(text: string, size: number) {
   const records = new CsvRecords(detectSeparator);
   const found = [];
-  for (let at = 0; at < text.length; at += size) found.push(...records.push(text.slice(at, at + size)));
-  return [...found, ...records.end()];
+  for (let at = 0; at < text.length; at += size)
+    found.push(...(await records.read(text.slice(at, at + size))));
+  return [...found, ...(await records.read(null))];
 }
 
 const texts: Readonly<Record<string, string>> = {
@@ -23,11 +24,11 @@ const texts: Readonly<Record<string, string>> = {
 };
 
 for (const [name, text] of Object.entries(texts)) {
-  test(`cut as the reader of the rest of the program cuts it, whatever the pieces: ${name}`, () => {
-    const expected = parse(text, { relax_column_count: true });
+  test(`read as a whole text is, whatever the pieces: ${name}`, async () => {
+    const expected = parse(text.replaceAll('\r\n', '\n'), { relax_column_count: true });
     for (const size of [1, 2, 3, 7, 1000]) {
       assert.deepEqual(
-        read(text, size).map((one) => one.cells),
+        (await read(text, size)).map((one) => one.cells),
         expected,
         `pieces of ${size}`,
       );
@@ -35,34 +36,34 @@ for (const [name, text] of Object.entries(texts)) {
   });
 }
 
-test('each record knows its line, line breaks in quotes and empty lines counted', () => {
-  const records = read('a,b\n"one\ntwo",2\n\n3,4\n', 5);
+test('each record knows its line, line breaks in quotes and empty lines counted', async () => {
+  const records = await read('a,b\n"one\ntwo",2\n\n3,4\n', 5);
   assert.deepEqual(
     records.map((one) => one.line),
     [1, 2, 5],
   );
 });
 
-test('a quote in the middle of a cell opens nothing', () => {
+test('a quote in the middle of a cell opens nothing', async () => {
   assert.deepEqual(
-    read('a,b\n5" disk,1\n3" disk,2\n', 4).map((one) => one.cells[0]),
+    (await read('a,b\n5" disk,1\n3" disk,2\n', 4)).map((one) => one.cells[0]),
     ['a', '5" disk', '3" disk'],
   );
 });
 
-test('the header says the separator', () => {
-  assert.deepEqual(read('a;b\n1,5;2\n', 100)[1]?.cells, ['1,5', '2']);
-  assert.deepEqual(read('a\tb\n1\t2\n', 100)[1]?.cells, ['1', '2']);
+test('the header says the separator', async () => {
+  assert.deepEqual((await read('a;b\n1,5;2\n', 100))[1]?.cells, ['1,5', '2']);
+  assert.deepEqual((await read('a\tb\n1\t2\n', 100))[1]?.cells, ['1', '2']);
 });
 
-test('a quote that is never closed is said with its line, and the file is not held in memory', () => {
-  assert.throws(
+test('a quote that is never closed is said with its line, and the file is not held in memory', async () => {
+  await assert.rejects(
     () => read('a,b\n1,2\n"3,4\n5,6\n', 4),
     (error) => error instanceof CsvQuoteOpen && error.line === 3,
   );
   const records = new CsvRecords(detectSeparator);
-  records.push('a,b\n"');
-  assert.throws(() => {
-    for (let piece = 0; piece < 100; piece += 1) records.push('x'.repeat(50_000));
+  await records.read('a,b\n"');
+  await assert.rejects(async () => {
+    for (let piece = 0; piece < 300; piece += 1) await records.read('x'.repeat(50_000));
   }, CsvQuoteOpen);
 });

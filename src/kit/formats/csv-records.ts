@@ -1,179 +1,91 @@
+import { CsvError, type Parser, parse } from 'csv-parse';
+
 /** A record of a CSV file with the line where it begins, from 1. */
 export interface CsvRecord {
   readonly line: number;
-  /** Columns that nobody asked for are empty. */
   readonly cells: readonly string[];
-  /** The record as it is written: `whole` cuts all its cells. */
-  readonly raw: string;
 }
 
-/** A quote was opened on this line and what follows never closes it. */
+/** A quote was opened on this line and what follows never closes it, or not before the record is too long to hold. */
 export class CsvQuoteOpen extends Error {
   readonly line: number;
-  constructor(line: number) {
+  readonly isTooLong: boolean;
+  constructor(line: number, isTooLong = false) {
     super(`quote opened on line ${line} and never closed`);
     this.line = line;
+    this.isTooLong = isTooLong;
   }
 }
 
-/** A record longer than this is a quote somebody forgot to close: the rest of the file must not be held in memory. */
-const longest = 1_000_000;
+const headLength = 64_000;
+const recordLengthMax = 10_000_000;
+/** A spreadsheet program may save its whole grid, as empty cells. */
+const gridColumns = 16_384;
 
-/**
- * Cuts a CSV text (RFC 4180) that comes in pieces into records. Lines without a quote, nearly all of a bulk file, are cut at
- * the separator and nothing else: several times faster than a reader that looks at each sign, and a million lines is
- * what this one is for. Lines end with LF, CRLF or CR; empty ones are no records. The first piece says the separator.
- */
+/** Reads a CSV text (RFC 4180) that comes in pieces. Lines end with LF, CRLF or CR, and empty ones are no records. */
 export class CsvRecords {
-  #wanted: readonly ('cut' | 'left')[] | null = null;
-  #separator: string | null = null;
-  #rest = '';
-  #line = 1;
   readonly #separatorOf: (head: string) => string;
+  readonly #ready: CsvRecord[] = [];
+  #parser: Parser | null = null;
+  #held = '';
+  /** The lines up to the end of the last record, empty ones apart. */
+  #linesRead = 0;
 
   constructor(separatorOf: (head: string) => string) {
     this.#separatorOf = separatorOf;
   }
 
-  /** From now on, cells of other columns are left empty: cutting them is most of the work, and of the memory. */
-  want(places: readonly ('cut' | 'left')[]): void {
-    this.#wanted = places;
+  /** The records that end in this piece. Null marks the end of the text. */
+  async read(piece: string | null): Promise<CsvRecord[]> {
+    const whole = this.#held + (piece ?? '');
+    const lacksFirstLine = !this.#parser && whole.length < headLength && !/[\r\n]./s.test(whole);
+    // A last carriage return may be the first half of a line end.
+    this.#held = piece === null ? '' : lacksFirstLine ? whole : whole.endsWith('\r') ? '\r' : '';
+    if (piece !== null && lacksFirstLine) return [];
+    const text = whole.slice(0, whole.length - this.#held.length).replace(/\r\n?/g, '\n');
+    this.#parser ??= this.#open(this.#separatorOf(text.slice(0, headLength)));
+    const parser = this.#parser;
+    let error = await new Promise((resolve) => parser.write(text, resolve));
+    if (piece === null) error ??= await new Promise((resolve) => parser.end(resolve));
+    if (error instanceof CsvError)
+      throw new CsvQuoteOpen(
+        this.#linesRead + 1 + parser.info.empty_lines,
+        error.code === 'CSV_MAX_RECORD_SIZE',
+      );
+    if (error) throw error;
+    return this.#ready.splice(0);
   }
 
-  /** Every cell of a record. */
-  whole(record: CsvRecord): readonly string[] {
-    return cutQuoted(record.raw, this.#separator ?? ',');
-  }
-
-  /** The records that end in this piece of text. */
-  push(text: string): CsvRecord[] {
-    // A carriage return at the end of a piece may be the first half of a line end.
-    const whole = this.#rest + text;
-    return this.#cut(whole.includes('\r') ? whole.replace(/\r(?=[^\n])/g, '\n') : whole, false);
-  }
-
-  /** The last record, when the file does not end with a line end. */
-  end(): CsvRecord[] {
-    return this.#cut(this.#rest, true);
-  }
-
-  #cut(text: string, last: boolean): CsvRecord[] {
-    const records: CsvRecord[] = [];
-    let from = 0;
-    let quote = placeOf(text, '"', 0);
-    while (from < text.length) {
-      let end = placeOf(text, '\n', from);
-      if (end === text.length && !last) break;
-      this.#separator ??= this.#separatorOf(text.slice(0, 64_000));
-      const separator = this.#separator;
-      if (quote < from) quote = placeOf(text, '"', from);
-      if (quote < end) {
-        const closed = this.#quotedEnd(text, from, last, separator);
-        if (closed === null) break;
-        end = closed;
-      }
-      if (quote < end) this.#keep(text.slice(from, end), separator, records);
-      else this.#keepPlain(text, from, end, separator, records);
-      from = end + 1;
-    }
-    this.#rest = text.slice(from);
-    if (this.#rest.length > longest) throw new CsvQuoteOpen(this.#line);
-    return records;
-  }
-
-  /** Where a record with quotes ends; null when it goes on in the next piece. */
-  #quotedEnd(text: string, from: number, last: boolean, separator: string): number | null {
-    let inside = false;
-    let cell = from;
-    for (let at = from; at < text.length; at += 1) {
-      const sign = text[at];
-      if (sign === '"' && inside && text[at + 1] === '"') at += 1;
-      else if (sign === '"') inside = !inside && opensCell(text, cell, at);
-      else if (sign === separator && !inside) cell = at + 1;
-      else if (sign === '\n' && !inside) return at;
-      if (at - from > longest) throw new CsvQuoteOpen(this.#line);
-    }
-    if (!last) return null;
-    if (inside) throw new CsvQuoteOpen(this.#line);
-    return text.length;
-  }
-
-  /** A record with quotes, which may hold separators and line ends. */
-  #keep(raw: string, separator: string, records: CsvRecord[]): void {
-    const text = raw.endsWith('\r') ? raw.slice(0, -1) : raw;
-    records.push({ line: this.#line, cells: cutQuoted(text, separator), raw: text });
-    this.#line += text.split('\n').length;
-  }
-
-  /** A line without a quote, cut where it stands in the piece: copying it first would double the work. */
-  #keepPlain(piece: string, from: number, lineEnd: number, separator: string, records: CsvRecord[]): void {
-    const line = this.#line;
-    this.#line += 1;
-    const end = lineEnd > from && piece.charCodeAt(lineEnd - 1) === 13 ? lineEnd - 1 : lineEnd;
-    if (end === from) return;
-    const raw = piece.slice(from, end);
-    const cells = this.#wanted
-      ? cutWanted(piece, from, end, separator.charCodeAt(0), this.#wanted)
-      : raw.split(separator);
-    records.push({ line, cells, raw });
+  #open(separator: string): Parser {
+    const parser = parse({
+      delimiter: separator,
+      record_delimiter: '\n',
+      relax_column_count: true,
+      relax_quotes: true,
+      ltrim: true,
+      skip_empty_lines: true,
+      ignore_last_delimiters: gridColumns + 1,
+      max_record_size: recordLengthMax,
+      on_record: (cells: string[], info) => {
+        const line = this.#linesRead + 1 + info.empty_lines;
+        this.#linesRead = info.lines - info.empty_lines;
+        if (info.lines > line && cells.some((cell) => swallowedRows(cell, separator)))
+          throw new CsvQuoteOpen(line);
+        this.#ready.push({ line, cells });
+        return null;
+      },
+    });
+    // Errors reach the callbacks of `write` and `end`.
+    return parser.on('error', () => {}).resume();
   }
 }
 
-/** A quote in the middle of a cell, as in `DISQUE 5" PLUS`, is only a character. */
-function opensCell(text: string, cell: number, quote: number): boolean {
-  let at = cell;
-  while (text[at] === ' ') at += 1;
-  return at === quote;
-}
-
-/** Where the sign is next, or the end of the text. */
-function placeOf(text: string, sign: string, from: number): number {
-  const at = text.indexOf(sign, from);
-  return at < 0 ? text.length : at;
-}
-
-/** Sign by sign: a line of a stock file has more separators than a search for each of them is worth. */
-function cutWanted(
-  text: string,
-  from: number,
-  end: number,
-  separator: number,
-  wanted: readonly ('cut' | 'left')[],
-): string[] {
-  const cells: string[] = [];
-  let begun = from;
-  for (let at = from; at <= end; at += 1) {
-    if (at < end && text.charCodeAt(at) !== separator) continue;
-    // A column beyond the header is kept: the row will be refused for it.
-    cells.push(at === begun || wanted[cells.length] === 'left' ? '' : text.slice(begun, at));
-    begun = at + 1;
-  }
-  return cells;
-}
-
-function cutQuoted(text: string, separator: string): string[] {
-  const cells: string[] = [];
-  let cell = '';
-  let from = 0;
-  let begun = 0;
-  let inside = false;
-  for (let at = 0; at < text.length; at += 1) {
-    const sign = text[at];
-    if (sign === '"' && (inside || opensCell(text, begun, at))) {
-      cell += text.slice(from, at);
-      // A quote doubled inside quotes is one quote.
-      if (inside && text[at + 1] === '"') {
-        cell += '"';
-        at += 1;
-      } else inside = !inside;
-      from = at + 1;
-    } else if (sign === separator && !inside) {
-      cells.push(cell + text.slice(from, at));
-      cell = '';
-      from = at + 1;
-      begun = from;
-    }
-  }
-  cells.push(cell + text.slice(from));
-  return cells;
+/** A quote that was left open, then closed by the opening quote of a later row. */
+function swallowedRows(cell: string, separator: string): boolean {
+  return (
+    cell.startsWith('"') &&
+    cell.includes('\n') &&
+    cell.includes(separator) &&
+    cell.split('"').length % 2 === 0
+  );
 }

@@ -1,7 +1,5 @@
 import { withPauses } from '../base/sequence.ts';
-import { csvLine, csvLines, spreadsheetText } from './csv.ts';
-
-type Cells = Parameters<typeof csvLine>[0];
+import { type CsvCells, csvLine, csvLines, spreadsheetText } from './csv.ts';
 
 /** Rows, a few hundred at a time. */
 export type Batches<Row> = AsyncIterable<readonly Row[]> | Iterable<readonly Row[]>;
@@ -10,11 +8,15 @@ export type Batches<Row> = AsyncIterable<readonly Row[]> | Iterable<readonly Row
 export async function* csvChunks<Row>(
   heads: readonly string[],
   batches: Batches<Row>,
-  cellsOf: (row: Row) => Cells,
+  cellsOf: (row: Row) => CsvCells,
   { bom = true, raw = false }: { bom?: boolean; raw?: boolean } = {},
 ): AsyncGenerator<string> {
   yield bom ? spreadsheetText(csvLine(heads)) : csvLine(heads);
-  for await (const rows of paused(batches)) yield csvLines(rows, cellsOf, raw);
+  for await (const rows of paused(batches))
+    yield csvLines(
+      rows.map((row) => cellsOf(row)),
+      raw,
+    );
 }
 
 /** Lets other requests be served between batches that come from memory. Those of a database or a file already do. */

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parse } from 'csv-parse/sync';
 import * as fc from 'fast-check';
-import { csvLine, toCsv, unguarded } from './csv.ts';
+import { csvLine, disarmed, toCsv, unguarded } from './csv.ts';
 
 test('what a cell holds comes back: commas, quotes, line breaks of each kind; null is empty, not zero', () => {
   const rows = [
@@ -18,11 +18,15 @@ test('what a cell holds comes back: commas, quotes, line breaks of each kind; nu
   ]);
 });
 
-test('a file written line by line has the same bytes', async () => {
+test('only a cell with a comma, a quote or a line end is quoted', async () => {
   const text = fc.string({ unit: fc.constantFrom(...'a ,"\r\n\t=\';é#\\\ufeff') });
+  const written = (cell: string | number | null): string => {
+    const safe = typeof cell === 'string' ? disarmed(cell) : String(cell ?? '');
+    return /[",\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
+  };
   await fc.assert(
     fc.property(fc.array(fc.oneof(text, fc.constant(null), fc.integer()), { minLength: 1 }), (row) =>
-      assert.equal(csvLine(['x']) + csvLine(row), toCsv(['x'], [row])),
+      assert.equal(csvLine(row), `${row.map(written).join(',')}\r\n`),
     ),
   );
 });

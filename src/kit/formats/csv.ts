@@ -1,5 +1,7 @@
 import { stringify } from 'csv-stringify/sync';
 
+export type CsvCells = readonly (string | number | null)[];
+
 // One more apostrophe before those that stand there already, so that taking one off gives the cell back.
 const guarded = /^'*[=+\-@\t\r]/;
 
@@ -21,60 +23,24 @@ export function unguarded(cell: string): string {
  */
 export function toCsv(
   head: readonly string[],
-  rows: readonly (readonly (string | number | null)[])[],
+  rows: readonly CsvCells[],
   options: { raw?: boolean } = {},
 ): string {
-  return written([head.slice(), ...rows.map((row) => row.map((cell) => safe(cell, options.raw)))]);
+  return csvLine(head, true) + csvLines(rows, options.raw);
 }
 
-/** One line of such a table, for a file written as it comes. The library writes the same, far more slowly. */
-export function csvLine(cells: readonly (string | number | null)[], raw = false): string {
-  return `${cells.map((cell) => writtenCell(cell, raw)).join(',')}\r\n`;
+/** One line of such a table, for a file written as it comes. */
+export function csvLine(cells: CsvCells, raw = false): string {
+  return csvLines([cells], raw);
 }
 
-/** The same for many lines. A cell that is the same as the one above it, such as a source, is checked only once. */
-export function csvLines<Row>(
-  rows: readonly Row[],
-  cellsOf: (row: Row) => readonly (string | number | null)[],
-  raw: boolean,
-): string {
-  const above: (string | number | null)[] = [];
-  const texts: string[] = [];
-  let lines = '';
-  for (const row of rows) {
-    const cells = cellsOf(row);
-    for (let at = 0; at < cells.length; at += 1) {
-      const cell = cells[at] ?? null;
-      if (cell !== above[at]) {
-        above[at] = cell;
-        texts[at] = (at === 0 ? '' : ',') + writtenCell(cell, raw);
-      }
-      lines += texts[at];
-    }
-    lines += '\r\n';
-  }
-  return lines;
-}
-
-const special = /[",\r\n]/;
-
-function writtenCell(cell: string | number | null, raw: boolean): string {
-  if (cell === null) return '';
-  const text = safe(cell, raw);
-  return special.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
-}
-
-function safe(cell: string | number | null, raw = false): string {
-  if (cell === null) return '';
-  if (typeof cell === 'number') return String(cell);
-  return raw ? cell : disarmed(cell);
-}
-
-function written(rows: readonly (readonly string[])[]): string {
-  return stringify(rows as string[][], {
+export function csvLines(rows: readonly CsvCells[], raw = false): string {
+  return stringify(rows as CsvCells[], {
     record_delimiter: '\r\n',
     // A line feed alone ends a line too for most readers.
-    quoted_match: /[\r\n]/,
+    quote_record_delimiter: true,
+    // The library's `escape_formulas` cannot be undone: it writes `=1` and `'=1` alike.
+    cast: raw ? {} : { string: disarmed },
   });
 }
 

@@ -7,7 +7,7 @@ import type { Finding, Service } from './finding.rules.ts';
 import { fieldsOf, type Interest, recordReaders, serviceOf } from './records.rules.ts';
 
 /** Gives the records that end in each piece of a text. Null marks the end of the text. */
-type Splitter = (piece: string | null) => unknown[];
+type Splitter = (piece: string | null) => unknown[] | Promise<unknown[]>;
 
 function csvSplitter(): Splitter {
   const csv = new CsvRecords(detectSeparator);
@@ -26,7 +26,7 @@ function csvSplitter(): Splitter {
     for (const [place, heading] of headings.entries()) record[heading] = cells[place];
     return [cells.length === headings.length ? record : null];
   };
-  return (piece) => (piece === null ? csv.end() : csv.push(piece)).flatMap(recordOf);
+  return async (piece) => (await csv.read(piece)).flatMap(recordOf);
 }
 
 const objectMax = 20_000_000;

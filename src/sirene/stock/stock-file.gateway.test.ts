@@ -48,15 +48,15 @@ test('the same rows in CSV and in parquet, whatever the groups of rows', async (
     assert.deepEqual(await rowsOf(parquetOf(unitColumns, units, groupRows)), csv);
 });
 
-test('columns that are not read are left empty, and a row is given back whole', async () => {
+test('a row of a CSV file is given back whole', async () => {
   const file = await opened(
     gzipSync('\ufeffsiren;denominationUniteLegale;nomUniteLegale\n1;"A;B";SECRET\n2;C;SECRET\n'),
   );
   for await (const { records } of file.batches()) {
     const [first, second] = records;
     assert.ok(first && second);
-    assert.deepEqual(second.cells, ['2', 'C', '']);
-    assert.deepEqual(file.whole(first), ['1', 'A;B', 'SECRET']);
+    assert.deepEqual(second.cells, ['2', 'C', 'SECRET']);
+    assert.deepEqual(first.cells, ['1', 'A;B', 'SECRET']);
   }
 });
 

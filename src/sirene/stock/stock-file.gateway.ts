@@ -33,8 +33,6 @@ export interface StockFile {
   readonly otherSheets?: readonly string[];
   /** Cells may be left empty in columns that the import does not read, or that are not among `only`. */
   batches(only?: readonly StockColumn[]): AsyncIterable<Batch>;
-  /** Every cell of a row, to give it back. */
-  whole(record: CsvRecord): readonly string[];
 }
 
 /** Rows handed over at a time: enough for one COPY to be worth it, few enough for memory to stay flat. */
@@ -86,12 +84,11 @@ async function openSheet(path: string, kind: StockKind): Promise<StockFile> {
   const isWorkbook = table.sheet.notes.separator === null;
   const recordOf = ({ line, cells }: SheetRow): CsvRecord => {
     const fits = cells.length < width ? isWorkbook : cells.slice(width).every((cell) => cell === '');
-    return { line, raw: '', cells: fits ? table.header.cells.map((_, at) => cells[at] ?? '') : cells };
+    return { line, cells: fits ? table.header.cells.map((_, at) => cells[at] ?? '') : cells };
   };
   return {
     header: table.header.cells,
     otherSheets: table.otherSheets,
-    whole: ({ cells }) => cells,
     batches: async function* () {
       let records: CsvRecord[] = [];
       // Totals and notes are handed on too: they come back among the refused rows.
@@ -142,41 +139,25 @@ function isWanted(heading: string, only?: readonly StockColumn[]): boolean {
 }
 
 async function openCsv(source: ByteSource): Promise<StockFile> {
-  const cut = new CsvRecords(detectSeparator);
-  const header = await headerOf(source, cut);
-  return {
-    header: header.cells,
-    batches: (only) =>
-      rowsAfter(
-        header.line,
-        source,
-        header.cells.map((one) => (isWanted(one, only) ? 'cut' : 'left')),
-      ),
-    whole: (record) => cut.whole(record),
-  };
+  const header = await headerOf(source);
+  return { header: header.cells, batches: () => rowsAfter(header.line, source) };
 }
 
 /** The first row that is a known header, below any titles; else the very first. */
-async function headerOf(source: ByteSource, cut: CsvRecords): Promise<CsvRecord> {
-  for await (const { records } of pieces(source, cut)) {
+async function headerOf(source: ByteSource): Promise<CsvRecord> {
+  for await (const { records } of pieces(source)) {
     const header = records.slice(0, headRows).find(({ cells }) => readHeader(cells).ok) ?? records[0];
     if (header) return header;
   }
   throw new StockFileFault('EMPTY');
 }
 
-async function* rowsAfter(
-  headerLine: number,
-  source: ByteSource,
-  wanted: readonly ('cut' | 'left')[],
-): AsyncIterable<Batch> {
-  const cut = new CsvRecords(detectSeparator);
-  cut.want(wanted);
+async function* rowsAfter(headerLine: number, source: ByteSource): AsyncIterable<Batch> {
   let waiting: CsvRecord[] = [];
-  for await (const { records, share } of pieces(source, cut)) {
+  for await (const { records, share } of pieces(source)) {
     for (const record of records) {
       // A spreadsheet saves its empty rows as separators alone.
-      if (record.line > headerLine && (record.cells[0] || /[^\s,;|"]/.test(record.raw))) waiting.push(record);
+      if (record.line > headerLine && record.cells.some((cell) => cell.trim())) waiting.push(record);
       if (waiting.length < batchRows) continue;
       yield { records: waiting, share };
       waiting = [];
@@ -186,14 +167,18 @@ async function* rowsAfter(
 }
 
 /** The records of the file, piece by piece. Its encoding is told by the first piece that is not plain ASCII. */
-async function* pieces(source: ByteSource, records: CsvRecords): AsyncIterable<Batch> {
+async function* pieces(source: ByteSource): AsyncIterable<Batch> {
+  const records = new CsvRecords(detectSeparator);
   let decoder: Decoder | null = null;
   try {
     for await (const { bytes, share } of source()) {
       if (decoder === null && (!isAscii(bytes) || utf16Of(bytes))) decoder = await strictDecoder(bytes);
-      yield { records: records.push(decoder?.write(bytes) ?? bytes.toString('latin1')), share };
+      yield { records: await records.read(decoder?.write(bytes) ?? bytes.toString('latin1')), share };
     }
-    yield { records: [...records.push(decoder?.end() ?? ''), ...records.end()], share: 1 };
+    yield {
+      records: [...(await records.read(decoder?.end() ?? '')), ...(await records.read(null))],
+      share: 1,
+    };
   } catch (error) {
     if (error instanceof CsvQuoteOpen) throw new StockFileFault('QUOTE_OPEN', `${error.line}`);
     if ((error as NodeJS.ErrnoException).code === 'ERR_ENCODING_INVALID_ENCODED_DATA')
@@ -241,14 +226,13 @@ async function openParquet(path: string): Promise<StockFile> {
         const until = Math.min(from + batchRows, rowEnd - rowStart);
         const records: CsvRecord[] = [];
         for (let at = from; at < until; at += 1)
-          records.push({ line: rowStart + at + 1, cells: values.map((one) => cellOf(one?.[at])), raw: '' });
+          records.push({ line: rowStart + at + 1, cells: values.map((one) => cellOf(one?.[at])) });
         yield { records, share: (rowStart + until) / total };
       }
     }
   }
   return {
     header,
-    whole: ({ cells }) => cells,
     batches: async function* (only) {
       try {
         yield* batches(only);
