@@ -22,6 +22,7 @@ import { isMultipart } from '#kit/files/multipart.ts';
 import { PageForms } from '#kit/forms/page-forms.tsx';
 import { type Assets, answerAsset } from '#kit/http/assets.ts';
 import type { Basemap } from '#kit/http/basemap.ts';
+import { readCookie } from '#kit/http/cookies.ts';
 import { confirmationOf } from '#kit/http/just-saved.ts';
 import { allowTiles, type OnlineMaps } from '#kit/http/online-maps.ts';
 import { frameHeaders, openToAll, preflight } from '#kit/http/open-route.ts';
@@ -347,7 +348,7 @@ async function answer(
 ): Promise<Response> {
   const demo = inDemo(parts, request, info);
   const viewerOf = demo ? demoViewer : realViewer;
-  const token = /(?:^|;\s*)totem_session=([^;]+)/.exec(request.headers.get('cookie') ?? '')?.[1] ?? null;
+  const token = readCookie(request, 'totem_session') || null;
   const viewer = token === null || route.open ? nobody : ((await viewerOf(token)) ?? nobody);
   const asked = visitWith(parts, viewer, lang, request, params, demo);
   const visit: Visit = {

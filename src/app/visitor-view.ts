@@ -1,7 +1,9 @@
 // « Voir le site »: public pages are drawn without the session, until the person opens a working page.
+
 import { sha256 } from '#kit/base/ids.ts';
 import { nobody } from '#kit/context/viewer.ts';
 import { redirect } from '#kit/http/answers.ts';
+import { writeCookie } from '#kit/http/cookies.ts';
 import type { Route } from '#kit/http/route.ts';
 import { at, signedIn } from '#kit/http/route-line.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -19,12 +21,7 @@ function cookieValue(visit: Visit): string {
 }
 
 function withCookie({ site }: Visit, response: Response, value: string): Response {
-  const secure = site.publicUrl.startsWith('https:') ? '; Secure' : '';
-  const end = value === '' ? '; Max-Age=0' : '';
-  response.headers.append(
-    'set-cookie',
-    `${cookieName}=${value}; HttpOnly; SameSite=Lax; Path=/${end}${secure}`,
-  );
+  response.headers.append('set-cookie', writeCookie(site, cookieName, value, value ? {} : { maxAge: 0 }));
   return response;
 }
 

@@ -1,5 +1,7 @@
 // Tells the page that follows a form to confirm it. A cookie carries this, since released redirects keep their address.
+
 import { sha256 } from '../base/ids.ts';
+import { writeCookie } from './cookies.ts';
 import type { Visit } from './visit.ts';
 
 const cookieName = 'totem_saved';
@@ -31,7 +33,7 @@ function withCookie(visit: Visit, redirection: Response, kind: Confirmation): Re
   const { headers } = redirection;
   const { pathname } = new URL(headers.get('location') ?? '', visit.url);
   const value = valueFor(pathname, kind) + (visit.site.menu ? fromWork : '');
-  headers.append('set-cookie', cookie(visit, value, keptSeconds));
+  headers.append('set-cookie', writeCookie(visit.site, cookieName, value, { maxAge: keptSeconds }));
   return redirection;
 }
 
@@ -54,15 +56,10 @@ export function followsWork(visit: Visit): boolean {
 
 /** The `set-cookie` value that keeps the confirmation from being shown twice. */
 export function savedCookieRemoval(visit: Visit): string {
-  return cookie(visit, '', 0);
+  return writeCookie(visit.site, cookieName, '', { maxAge: 0 });
 }
 
 /** A path may hold a secret, or characters that a cookie does not take. */
 function valueFor(pathname: string, kind: Confirmation): string {
   return `${kind}.${sha256(pathname).slice(0, 16)}`;
-}
-
-function cookie({ site }: Visit, value: string, seconds: number): string {
-  const secure = site.publicUrl.startsWith('https:') ? '; Secure' : '';
-  return `${cookieName}=${value}; Max-Age=${seconds}; HttpOnly; SameSite=Lax; Path=/${secure}`;
 }

@@ -1,7 +1,9 @@
 // A job's own address: its progress, then its answer.
+
 import type { VNode } from 'preact';
 import { addressIn, inLang } from '../base/i18n.ts';
 import { formatBytes } from '../base/numbers.ts';
+import { writeCookie } from '../http/cookies.ts';
 import { frameWords } from '../http/messages.ts';
 import { Stop } from '../http/stop.ts';
 import type { Screen, Visit } from '../http/visit.ts';
@@ -21,8 +23,7 @@ const headers = { 'cache-control': 'private, no-store', 'x-robots-tag': 'noindex
 /** The address names the page to go back to, which a process that has restarted would not know. */
 export function redirectToJob({ lang, site }: Visit, { id, request, browser }: Job): Response {
   const query = request.back ? `?vers=${encodeURIComponent(request.back)}` : '';
-  const secure = site.publicUrl.startsWith('https:') ? '; Secure' : '';
-  const cookie = `${jobCookieName}=${browser}; Max-Age=${cookieSeconds}; HttpOnly; SameSite=Lax; Path=/${secure}`;
+  const cookie = writeCookie(site, jobCookieName, browser, { maxAge: cookieSeconds });
   const location = addressIn(lang, `${jobsPath}/${id}`) + query;
   return new Response(null, { status: 303, headers: { ...headers, location, 'set-cookie': cookie } });
 }

@@ -1,5 +1,7 @@
 // Remembers each person's last view of each list, in a cookie sent to that list only.
+
 import { sha256 } from '../base/ids.ts';
+import { writeCookie } from '../http/cookies.ts';
 import { isPrefetch } from '../http/request-info.ts';
 import type { Visit } from '../http/visit.ts';
 import { mainOnlyHeader } from './names.ts';
@@ -49,6 +51,5 @@ export function lastViewCookie<Row>(props: ListProps<Row>): string | null {
   // The address that follows an action often holds nothing but its notice.
   const isChosen = value !== '' || url.search === '' || request.headers.has(mainOnlyHeader);
   if (!isChosen || value === (visit.cookie(cookieName(visit)) ?? '') || value.length > lengthMax) return null;
-  const secure = site.publicUrl.startsWith('https:') ? '; Secure' : '';
-  return `${cookieName(visit)}=${value}; Max-Age=${value === '' ? 0 : keptSeconds}; HttpOnly; SameSite=Lax; Path=${url.pathname}${secure}`;
+  return writeCookie(site, cookieName(visit), value, { maxAge: value ? keptSeconds : 0, path: url.pathname });
 }

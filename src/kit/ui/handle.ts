@@ -6,6 +6,7 @@ import type { Ctx } from '../context/ctx.ts';
 import { splitScope } from '../context/scope.ts';
 import type { Viewer } from '../context/viewer.ts';
 import { asDiskFull, DatabaseUnavailable } from '../db/database-error.ts';
+import { readCookie } from '../http/cookies.ts';
 import { type Form, formOf, formValuesMax, receivedForms } from '../http/form.ts';
 import { markSaved } from '../http/just-saved.ts';
 import { jsonRefusal } from '../http/open-route.ts';
@@ -55,7 +56,7 @@ export function visitOf(parts: VisitParts): Visit {
       receivedForms.set(request, await form);
       return form;
     },
-    cookie: (name) => cookieOf(request, name),
+    cookie: (name) => readCookie(request, name),
   };
 }
 
@@ -166,12 +167,4 @@ async function readSmallForm(request: Request, lang: Lang): Promise<Form> {
     if (error instanceof Stop) throw error;
     throw new Stop('BODY_UNREADABLE');
   }
-}
-
-function cookieOf(request: Request, name: string): string | null {
-  for (const part of (request.headers.get('cookie') ?? '').split(';')) {
-    const [key, value] = part.trim().split('=');
-    if (key === name) return value ?? null;
-  }
-  return null;
 }

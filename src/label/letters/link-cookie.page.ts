@@ -1,12 +1,11 @@
+import { writeCookie } from '#kit/http/cookies.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { isLinkSecret } from '#people/public.ts';
 
 const name = 'totem_lettre';
 
 function cookieHeader(visit: Visit, path: string, value: string, seconds: number): Record<string, string> {
-  const secure = visit.site.publicUrl.startsWith('https:') ? '; Secure' : '';
-  const attributes = `Path=${visit.href(path)}; Max-Age=${seconds}; HttpOnly; SameSite=Lax${secure}`;
-  return { 'set-cookie': `${name}=${value}; ${attributes}` };
+  return { 'set-cookie': writeCookie(visit.site, name, value, { maxAge: seconds, path: visit.href(path) }) };
 }
 
 /** Where the demonstration shows a new personal link once: a cookie of this page, read and dropped by the next one. */

@@ -8,14 +8,14 @@ const at = new Date('2026-11-23T09:00:00Z');
 test('the session cookie is out of reach of scripts and of other sites, and lasts twelve hours', () => {
   assert.equal(
     openingCookie('secret', 'http://localhost:3000'),
-    'totem_session=secret; Max-Age=43200; HttpOnly; SameSite=Lax; Path=/',
+    'totem_session=secret; Max-Age=43200; Path=/; HttpOnly; SameSite=Lax',
   );
   assert.equal(sessionEnd(at).toISOString(), '2026-11-23T21:00:00.000Z');
 });
 
 test('it travels only over TLS where the public address is https', () => {
-  assert.match(openingCookie('secret', 'https://totem.example'), /; Secure$/);
-  assert.match(closingCookie('https://totem.example'), /Max-Age=0; .*; Secure$/);
+  assert.match(openingCookie('secret', 'https://totem.example'), /; Secure;/);
+  assert.match(closingCookie('https://totem.example'), /Max-Age=0; .*; Secure;/);
 });
 
 test('a message that fails waits longer each time, then is given up', () => {

@@ -1,4 +1,5 @@
 import { isCompanyRole, type Mandate } from '#kit/context/viewer.ts';
+import { writeCookie } from '#kit/http/cookies.ts';
 
 /** The name under which `app.ts` looks for the session. */
 export const sessionCookieName = 'totem_session';
@@ -22,33 +23,19 @@ export const sessionsPath = '/mon-compte/connexions';
 
 export type SignInMethod = 'link' | 'administrator_link' | 'passkey' | 'oidc';
 
-const attributes = 'HttpOnly; SameSite=Lax; Path=/';
-
-/**
- * The Set-Cookie header that opens a session. Out of reach of scripts, never sent by another site's form (OWASP Session
- * Management), and only over TLS where the public address is https.
- */
+/** The Set-Cookie header that opens a session. */
 export function openingCookie(token: string, publicUrl: string, hours: number = sessionHours): string {
-  return privateCookie(sessionCookieName, token, hours * 3600, publicUrl);
+  return writeCookie({ publicUrl }, sessionCookieName, token, { maxAge: hours * 3600 });
 }
 
 /** The Set-Cookie header that makes the browser forget the session. */
 export function closingCookie(publicUrl: string): string {
-  return privateCookie(sessionCookieName, '', 0, publicUrl);
-}
-
-/** A Set-Cookie header with the protections of the session's. */
-export function privateCookie(name: string, value: string, seconds: number, publicUrl: string): string {
-  return `${name}=${value}; Max-Age=${seconds}; ${attributes}${secure(publicUrl)}`;
+  return writeCookie({ publicUrl }, sessionCookieName, '', { maxAge: 0 });
 }
 
 /** The moment a session opened at `at` ends. */
 export function sessionEnd(at: Date, hours: number = sessionHours): Date {
   return new Date(at.getTime() + hours * 3_600_000);
-}
-
-function secure(publicUrl: string): string {
-  return publicUrl.startsWith('https:') ? '; Secure' : '';
 }
 
 /** How long a sign-in link opens, in minutes. */

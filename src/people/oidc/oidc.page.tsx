@@ -1,6 +1,7 @@
 import { addressIn, inLang } from '#kit/base/i18n.ts';
 import { isId, newSecret } from '#kit/base/ids.ts';
 import { redirect } from '#kit/http/answers.ts';
+import { writeCookie } from '#kit/http/cookies.ts';
 import { worded } from '#kit/http/objection.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -9,7 +10,6 @@ import { isDemoVisitor } from '../core/demo.queries.ts';
 import {
   localPath,
   openingCookie,
-  privateCookie,
   sessionCookieName,
   sessionHours,
   sessionsPath,
@@ -160,7 +160,7 @@ function withCookie(
   value: string,
   seconds: number,
 ): Response {
-  response.headers.append('set-cookie', privateCookie(name, value, seconds, visit.site.publicUrl));
+  response.headers.append('set-cookie', writeCookie(visit.site, name, value, { maxAge: seconds }));
   return response;
 }
 

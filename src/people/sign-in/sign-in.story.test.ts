@@ -161,7 +161,7 @@ story('the cookie is HttpOnly, Lax, and Secure behind https', async (world) => {
   const used = await app(new Request(`http://localhost${link}`, { method: 'POST' }));
   assert.match(
     used.headers.get('set-cookie') ?? '',
-    /^totem_session=[\w-]{43}; Max-Age=43200; HttpOnly; SameSite=Lax; Path=\/; Secure$/,
+    /^totem_session=[\w-]{43}; Max-Age=43200; Path=\/; HttpOnly; Secure; SameSite=Lax$/,
   );
 });
 

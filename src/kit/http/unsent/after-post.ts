@@ -1,6 +1,8 @@
 // Decides, from the answer to a post, whether its texts are stored or still wait for their author.
+
 import { redirect } from '../answers.ts';
 import { backgroundHeader } from '../background-header.ts';
+import { writeCookie } from '../cookies.ts';
 import type { Form } from '../form.ts';
 import type { Route } from '../route.ts';
 import { Stop } from '../stop.ts';
@@ -68,10 +70,9 @@ function tellSettled(visit: Visit, form: Form, response: Response): void {
   if (id === '') return;
   const earlier = visit.cookie(settledCookie)?.match(/\w{16}/g) ?? [];
   const ids = [...new Set([id, ...earlier])].slice(0, settledIdsMax).join('.');
-  const secure = visit.site.publicUrl.startsWith('https:') ? '; Secure' : '';
   response.headers.append(
     'set-cookie',
-    `${settledCookie}=${ids}; Max-Age=3600; SameSite=Lax; Path=/${secure}`,
+    writeCookie(visit.site, settledCookie, ids, { maxAge: 3600, httpOnly: false }),
   );
 }
 

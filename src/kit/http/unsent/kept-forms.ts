@@ -1,8 +1,10 @@
 // Keeps a posted form that waits for a sign-in or a confirmation. It stays in this process's memory: somebody who is
 // not signed in writes nothing to the database. A cookie ties it to the browser that sent it, so that nobody can hand
 // a prepared form to somebody else by a link.
+
 import { newSecret } from '../../base/ids.ts';
 import { isMultipart, readUpload } from '../../files/multipart.ts';
+import { writeCookie } from '../cookies.ts';
 import { type Form, formOf } from '../form.ts';
 import type { Route } from '../route.ts';
 import { Stop } from '../stop.ts';
@@ -107,8 +109,7 @@ function browserOf(visit: Visit): string {
 }
 
 function cookieOf(visit: Visit, token: string): string {
-  const secure = visit.site.publicUrl.startsWith('https:') ? '; Secure' : '';
-  return `${cookieName}=${token}; Max-Age=${keptSeconds}; HttpOnly; SameSite=Lax; Path=/${secure}`;
+  return writeCookie(visit.site, cookieName, token, { maxAge: keptSeconds });
 }
 
 /** Makes a proxy send this browser back to this process. A form that is already kept stays so. */
