@@ -2,8 +2,8 @@
 
 import { sha256 } from '#kit/base/ids.ts';
 import { nobody } from '#kit/context/viewer.ts';
+import { writeCookie } from '#kit/formats/cookies.ts';
 import { redirect } from '#kit/http/answers.ts';
-import { writeCookie } from '#kit/http/cookies.ts';
 import type { Route } from '#kit/http/route.ts';
 import { at, signedIn } from '#kit/http/route-line.ts';
 import type { Visit } from '#kit/http/visit.ts';

@@ -1,7 +1,7 @@
 // Tells the page that follows a form to confirm it. A cookie carries this, since released redirects keep their address.
 
 import { sha256 } from '../base/ids.ts';
-import { writeCookie } from './cookies.ts';
+import { writeCookie } from '../formats/cookies.ts';
 import type { Visit } from './visit.ts';
 
 const cookieName = 'totem_saved';

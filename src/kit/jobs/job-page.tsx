@@ -3,7 +3,7 @@
 import type { VNode } from 'preact';
 import { addressIn, inLang } from '../base/i18n.ts';
 import { formatBytes } from '../base/numbers.ts';
-import { writeCookie } from '../http/cookies.ts';
+import { writeCookie } from '../formats/cookies.ts';
 import { frameWords } from '../http/messages.ts';
 import { Stop } from '../http/stop.ts';
 import type { Screen, Visit } from '../http/visit.ts';

@@ -1,7 +1,7 @@
 // Remembers each person's last view of each list, in a cookie sent to that list only.
 
 import { sha256 } from '../base/ids.ts';
-import { writeCookie } from '../http/cookies.ts';
+import { writeCookie } from '../formats/cookies.ts';
 import { isPrefetch } from '../http/request-info.ts';
 import type { Visit } from '../http/visit.ts';
 import { mainOnlyHeader } from './names.ts';

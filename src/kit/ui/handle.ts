@@ -6,7 +6,7 @@ import type { Ctx } from '../context/ctx.ts';
 import { splitScope } from '../context/scope.ts';
 import type { Viewer } from '../context/viewer.ts';
 import { asDiskFull, DatabaseUnavailable } from '../db/database-error.ts';
-import { readCookie } from '../http/cookies.ts';
+import { readCookie } from '../formats/cookies.ts';
 import { type Form, formOf, formValuesMax, receivedForms } from '../http/form.ts';
 import { markSaved } from '../http/just-saved.ts';
 import { jsonRefusal } from '../http/open-route.ts';

@@ -1,4 +1,4 @@
-import { writeCookie } from '#kit/http/cookies.ts';
+import { writeCookie } from '#kit/formats/cookies.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { isLinkSecret } from '#people/public.ts';
 

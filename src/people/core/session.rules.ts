@@ -1,5 +1,5 @@
 import { isCompanyRole, type Mandate } from '#kit/context/viewer.ts';
-import { writeCookie } from '#kit/http/cookies.ts';
+import { writeCookie } from '#kit/formats/cookies.ts';
 
 /** The name under which `app.ts` looks for the session. */
 export const sessionCookieName = 'totem_session';

@@ -1,7 +1,7 @@
 import { addressIn, inLang } from '#kit/base/i18n.ts';
 import { isId, newSecret } from '#kit/base/ids.ts';
+import { writeCookie } from '#kit/formats/cookies.ts';
 import { redirect } from '#kit/http/answers.ts';
-import { writeCookie } from '#kit/http/cookies.ts';
 import { worded } from '#kit/http/objection.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';

@@ -1,8 +1,8 @@
 // Decides, from the answer to a post, whether its texts are stored or still wait for their author.
 
+import { writeCookie } from '../../formats/cookies.ts';
 import { redirect } from '../answers.ts';
 import { backgroundHeader } from '../background-header.ts';
-import { writeCookie } from '../cookies.ts';
 import type { Form } from '../form.ts';
 import type { Route } from '../route.ts';
 import { Stop } from '../stop.ts';

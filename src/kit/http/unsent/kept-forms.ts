@@ -4,7 +4,7 @@
 
 import { newSecret } from '../../base/ids.ts';
 import { isMultipart, readUpload } from '../../files/multipart.ts';
-import { writeCookie } from '../cookies.ts';
+import { writeCookie } from '../../formats/cookies.ts';
 import { type Form, formOf } from '../form.ts';
 import type { Route } from '../route.ts';
 import { Stop } from '../stop.ts';
