@@ -101,7 +101,8 @@ function suggestedCompany({ cell, found, place }: Doubt, isShown: boolean): stri
   const [name, website] = [cell('company'), cell('website')];
   if (!mayBeUnlisted(name, website, found))
     return mayBeSite && isShown ? `${localSiteAnswer}${candidates[0]?.slug}` : undefined;
-  if (otherTown || !isShown) return anotherCompany;
+  if (otherTown) return anotherCompany;
+  if (!isShown) return undecidedCompany;
   return likelyCompany(name, website, found, place)?.slug ?? undecidedCompany;
 }
 

@@ -122,3 +122,14 @@ onPeople(
     assert.equal((await lead.post(people.path.replace(/\?.*/, ''), {})).status, 422);
   },
 );
+
+onPeople('a program’s unanswered doubt about a company is not recorded as a decision', async (world) => {
+  const lead = await leadInGrenoble(world);
+  await postList(lead, 'Nom;Ville\nGeodavics;Grenoble');
+  const rounds =
+    'Entreprise;Tour;Date;Montant;Site web\nGeodAlvics;Seed;2024;7654005;https://geodavics.example';
+  const answered = await upload(lead, factsPath, rounds, { ...someSource, newCompanies: 'public' });
+  await lead.post(answered.headers.get('location') ?? assert.fail(await answered.text()), { act: 'apply' });
+  assert.equal((await storedRows(world, 'register.actor')).length, 2);
+  assert.deepEqual(await storedRows(world, 'register.pair_decision'), []);
+});
