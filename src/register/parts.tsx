@@ -7,7 +7,8 @@ export { worldSketch } from './charts/world-map.component.tsx';
 export { ClosedTag, closureText } from './core/closed-tag.component.tsx';
 export { observatoryAnswers } from './dashboards/observatory/answers.component.ts';
 export { directoryBlock, directoryBlockChoices } from './data-blocks/blocks.component.ts';
-export { type Leaders, readLeaders } from './data-blocks/leaders.component.ts';
+export { findingChart } from './data-blocks/finding.component.ts';
+export { type Leaders, readLeaders, readRanking } from './data-blocks/leaders.component.ts';
 export { pictureSection } from './data-blocks/section.component.tsx';
 export {
   FindingCard,

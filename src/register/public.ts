@@ -227,6 +227,7 @@ export { type Finding, inBoth, sentenceOf } from './finding-model/finding.rules.
 export {
   datedSource,
   dotsOf,
+  dotsText,
   itemsOf as findingItems,
   noteText,
   remarkText,

@@ -9,14 +9,14 @@ type SetText = (text: string, limit?: number) => string;
 /** The narrowest columns hold about this many letters. */
 const wordMax = 22;
 
-function withTextsSet(value: unknown, set: SetText): unknown {
+export function withTextsSet(value: unknown, set: SetText): unknown {
   if (typeof value === 'string') return set(value, wordMax);
   if (Array.isArray(value)) return value.map((one) => withTextsSet(one, set));
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, withTextsSet(one, set)]));
 }
 
-function withLengths(bars: readonly PdfBar[]): object[] {
+export function withLengths(bars: readonly PdfBar[]): object[] {
   const lengths = barLengths(bars);
   return bars.map((bar, rank) => ({ note: '', ...bar, length: lengths[rank] }));
 }
@@ -41,7 +41,7 @@ function storyData({ picture, ...texts }: Story, set: SetText): object {
   return { ...(withTextsSet(texts, set) as object), picture: picture && pictureData(picture, set) };
 }
 
-function profileData({ logo, ...texts }: Pick<Profile, 'logo'>, set: SetText): object {
+export function profileData({ logo, ...texts }: Pick<Profile, 'logo'>, set: SetText): object {
   const svg = logo && asSvg(logo, 'png', logo.readUInt32BE(16), logo.readUInt32BE(20));
   return { ...(withTextsSet(texts, set) as object), logo: svg };
 }

@@ -4,6 +4,7 @@ import { ImageRun, Paragraph, Table, TableCell, TableRow } from 'docx';
 import type { MarkdownNode } from '../formats/markdown-tree.ts';
 import { markdownTree } from '../formats/markdown-tree.ts';
 import type { Picture } from './brochure.ts';
+import { drawnBlock } from './docx-drawings.ts';
 import {
   type DocxBlock,
   type DocxNode,
@@ -17,6 +18,7 @@ import {
 import { boundaryStyle, type DocxMark, type MarkKind, markAt } from './docx-marks.ts';
 import { pictureRowParts } from './docx-picture-row.ts';
 import {
+  type DataBlock,
   type DataContent,
   type Dossier,
   type DossierBlock,
@@ -30,7 +32,7 @@ import { settable } from './pdf-text.ts';
 import { laidOut } from './rich-text-blocks.ts';
 
 export function packDossier(dossier: Dossier, letterhead: Letterhead | null): Promise<Uint8Array> {
-  const all = [...dossier.opening, ...dossier.blocks];
+  const all = [...firstPageBlocks(dossier), ...dossier.opening, ...dossier.blocks];
   const isMarked = !dossier.issuedBefore09;
   const blocks = laidOut(all, dossier.issuedBefore09).flatMap((block, rank) =>
     isMarked ? markedBlocks(block, markAt(all, rank)) : docxBlocks(block),
@@ -40,6 +42,17 @@ export function packDossier(dossier: Dossier, letterhead: Letterhead | null): Pr
     { ...dossier, subtitle, blocks, font: 'Calibri', files: pictureFiles(dossier), isMarked },
     letterhead,
   );
+}
+
+function firstPageBlocks({ firstPage }: Dossier): DossierBlock[] {
+  if (!firstPage) return [];
+  const { title, lead, summary, blocks } = firstPage;
+  return [
+    { kind: 'heading', level: 1, text: title },
+    { kind: 'paragraph', text: lead, muted: true },
+    { kind: 'paragraph', ...summary },
+    ...blocks,
+  ];
 }
 
 function markedBlocks(block: DossierBlock, mark: DocxMark | null): DocxBlock[] {
@@ -88,9 +101,16 @@ function docxBlocks(block: DossierBlock): DocxBlock[] {
     case 'data':
       return [
         ...titleBlocks(block.title),
+        ...captionBlocks(block),
         ...contentBlocks(block.content),
         { kind: 'paragraph', text: block.source, muted: true },
       ];
+    case 'numberedNotes':
+      return block.notes.map((note, rank) => ({
+        kind: 'paragraph',
+        text: `[${rank + 1}] ${note}`,
+        muted: true,
+      }));
     case 'chart':
       return [...titleBlocks(block.caption), { ...block, caption: '' }];
     default:
@@ -104,6 +124,11 @@ function titleBlocks(title: string | undefined): DocxBlock[] {
   return [{ kind: 'parts', make: ({ deep }) => [paragraph(title, options, { bold: true, color: deep })] }];
 }
 
+function captionBlocks({ noted }: DataBlock): DocxBlock[] {
+  const text = [noted?.caption, noted?.number && `[${noted.number}]`].filter(Boolean).join('\u00a0');
+  return text === '' ? [] : [{ kind: 'parts', make: () => [paragraph(text, { keepNext: true }, small)] }];
+}
+
 function textBlock(node: MarkdownNode): DocxBlock {
   if (node.kind !== 'heading')
     return { kind: 'parts', make: (_, numberings) => markdownParts(node, numberings, -1, undefined) };
@@ -113,6 +138,8 @@ function textBlock(node: MarkdownNode): DocxBlock {
 }
 
 function contentBlocks(content: DataContent): DocxBlock[] {
+  if (content.kind === 'drawing' && content.picture) return [pictureBlock(content.picture, '', 800)];
+  if (content.kind === 'drawing' || content.kind === 'ranking') return [drawnBlock(content)];
   if (content.kind !== 'map') return [content];
   if (content.picture && content.places.length === 0)
     return [pictureBlock(content.picture, content.credit, 800)];

@@ -2,8 +2,15 @@
 
 import { pictureGap } from '../formats/picture-rows.ts';
 import type { BrochureBlock, Picture } from './brochure.ts';
-import { asSvg } from './brochure-data.ts';
-import { type DataContent, type PictureRow, pictureFileName, type WrittenTable } from './dossier.ts';
+import { asSvg, profileData, withLengths, withTextsSet } from './brochure-data.ts';
+import {
+  type DataContent,
+  type Drawing,
+  type PictureRow,
+  pictureFileName,
+  type Ranking,
+  type WrittenTable,
+} from './dossier.ts';
 import type { PdfBlock } from './pdf-document.ts';
 import { cellSize, printedRow } from './rich-text-blocks.ts';
 
@@ -50,7 +57,18 @@ export function pictureRowData(row: PictureRow, set: (text: string, limit: numbe
   return { kind: row.kind, height, pictures };
 }
 
-export function contentBlock(content: DataContent): PdfBlock | BrochureBlock {
+/** What `dossier-figures.typ` reads. */
+export function drawnData(
+  content: Drawing | Ranking,
+  set: (text: string, limit?: number) => string,
+): unknown {
+  if (content.kind === 'ranking')
+    return { kind: content.kind, items: content.items.map((one) => profileData(one, set)) };
+  const { picture, ...drawing } = content;
+  return withTextsSet({ ...drawing, items: withLengths(drawing.items) }, set);
+}
+
+export function contentBlock(content: Exclude<DataContent, Drawing | Ranking>): PdfBlock | BrochureBlock {
   if (content.kind !== 'map') return content;
   const { picture, ...map } = content;
   const svg = map.svg ?? (picture && asSvg(picture.jpeg, 'jpeg', picture.width, picture.height));

@@ -1,9 +1,10 @@
 // A long document that people wrote, with their tables and pictures, in the style of a brochure.
 
+import type { Lang } from '../base/i18n.ts';
 import { sha256 } from '../base/ids.ts';
 import type { MarkdownReading, MarkdownRun } from '../formats/markdown-tree.ts';
 import type { Picture, Profile } from './brochure.ts';
-import type { PdfBar, PdfBlock, PdfDocument } from './pdf-document.ts';
+import type { PdfBar, PdfBlock, PdfDocument, PdfFact } from './pdf-document.ts';
 
 export interface WrittenCell {
   readonly x: number;
@@ -37,10 +38,47 @@ export interface DossierMap {
   readonly places: readonly PdfBar[];
 }
 
+/** Values that a PDF draws itself. `columns` are dates, from the earliest. A DOCX takes `picture` if there is one. */
+export interface Drawing {
+  readonly kind: 'drawing';
+  readonly shape: 'bars' | 'columns' | 'steps' | 'dots';
+  readonly items: readonly (PdfBar & { readonly isHighlighted?: boolean | undefined })[];
+  readonly dots?: { readonly lit: number; readonly all: number; readonly text: string };
+  readonly picture?: Picture | null;
+}
+
+/** Numbered from 1, in their order. */
+export interface Ranking {
+  readonly kind: 'ranking';
+  readonly items: readonly (Profile & { readonly figures: readonly PdfFact[] })[];
+}
+
 export type DataContent =
+  | Drawing
+  | Ranking
   | Extract<PdfBlock, { kind: 'figures' | 'chart' }>
   | { readonly kind: 'profiles'; readonly items: readonly Profile[] }
   | DossierMap;
+
+export interface DataBlock {
+  readonly kind: 'data';
+  readonly title: string;
+  readonly content: DataContent;
+  /** Under the content: its source or, where it has a note, its caveat. */
+  readonly source: string;
+  /** The line under the title, which may be blank, and the number of its note, if it has one. */
+  readonly noted?: { readonly caption: string; readonly number: number | null };
+}
+
+/** One page after the cover. A PDF puts its drawings side by side, and shrinks it if it is too long. */
+export interface FirstPage {
+  readonly title: string;
+  /** Who asks for what. */
+  readonly lead: string;
+  /** It may be blank. */
+  readonly summary: { readonly text: string; readonly lang: Lang | undefined };
+  readonly blocks: readonly DataBlock[];
+}
 
 /** `width` is in millimetres, as its writer asked for it. */
 export interface RowPicture {
@@ -62,7 +100,9 @@ export type DossierBlock =
   | WrittenTable
   | PictureRow
   | { readonly kind: 'writtenPicture'; readonly picture: Picture; readonly caption: string }
-  | { readonly kind: 'data'; readonly title: string; readonly content: DataContent; readonly source: string };
+  | DataBlock
+  /** Numbered from 1. */
+  | { readonly kind: 'numberedNotes'; readonly notes: readonly string[] };
 
 /** An uploaded file at the end of a dossier's PDF. */
 export interface Appendix {
@@ -96,6 +136,7 @@ export interface Dossier extends Omit<PdfDocument, 'blocks'> {
   readonly contentsDepth?: 1 | 2;
   /** Filed under release 0.9 or earlier. A lost file is restored only if it is rendered with the same bytes. */
   readonly issuedBefore010?: boolean;
+  readonly firstPage?: FirstPage;
   /** Comes before the contents in a PDF. */
   readonly opening: readonly PdfBlock[];
   readonly blocks: readonly DossierBlock[];

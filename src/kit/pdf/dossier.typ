@@ -23,8 +23,8 @@
   block(sticky: true, above: 0.7cm, below: 0.35cm, par(leading: 0.45em, text(size: 11.5pt, weight: "bold", fill: deep, body)))
 }
 
-#let cards(items) = {
-  let columns = if items.len() in (2, 4) { 2 } else { calc.min(3, items.len()) }
+#let cards(items, in-one-row: false) = {
+  let columns = if in-one-row { calc.min(4, items.len()) } else if items.len() in (2, 4) { 2 } else { calc.min(3, items.len()) }
   let longest = calc.max(..items.map(item => item.value.clusters().len()))
   let size = if longest * columns > 54 { 14pt } else if longest * columns > 30 or items.len() > 6 { 19pt } else { 27pt }
   let card(item) = grid.cell(breakable: false, fill: wash, inset: 0.45cm, {
@@ -133,13 +133,55 @@
   if it.kind == "writtenTable" { block-title(it.caption); written-table(it) }
   if it.kind == "writtenPicture" { written-picture(it) }
   if it.kind == "pictureRow" { picture-row(it) }
-  if it.kind == "data" {
+  if it.kind == "drawing" { drawing(it) }
+  if it.kind == "ranking" { ranking(it.items) }
+  if it.kind == "numberedNotes" { numbered-notes(it.notes) }
+  if it.kind == "data" and "noted" in it {
+    let is-long = it.blocks.any(each => each.at("items", default: ()).len() > if each.kind == "drawing" { 16 } else { 6 })
+    block(breakable: is-long, above: 0.8cm, below: 0.8cm, width: 100%, noted-data(it, for each in it.blocks { draw(each) }))
+  }
+  if it.kind == "data" and "noted" not in it {
     let is-long = it.blocks.any(each => each.at("items", default: ()).len() > 6)
     block(breakable: is-long, above: 0.7cm, below: 0.8cm, width: 100%, {
       block-title(it.title)
       for each in it.blocks { draw(each) }
       block(above: 0.4cm, small((it.source,), size: 8.5pt))
     })
+  }
+}
+
+#let first-page(it) = {
+  let is-drawing(each) = each.blocks.any(one => one.kind == "drawing")
+  let drawings = it.blocks.filter(is-drawing)
+  let is-narrow = drawings.len() > 1
+  show heading: set block(above: 0pt, below: 0.35cm)
+  heading(level: 1, it.title)
+  block(below: 0.45cm, small((it.lead,), size: 10pt))
+  block(below: 0.6cm, {
+    set text(size: if it.summary.len() > 700 { 11pt } else { 12.5pt }, lang: it.lang)
+    set par(leading: 0.55em, spacing: 0.85em)
+    paragraphs(it.summary)
+  })
+  for each in it.blocks {
+    if not is-drawing(each) {
+      block(width: 100%, spacing: 0.6cm, noted-data(each, for one in each.blocks {
+        if one.kind == "ranking" { ranking(one.items, is-brief: true) } else if one.kind == "figures" { cards(one.items, in-one-row: true) } else { draw(one) }
+      }))
+    } else if each == drawings.first() {
+      block(spacing: 0.6cm, grid(
+        columns: (1fr,) * drawings.len(), gutter: 0.2cm, fill: wash.lighten(35%), inset: 0.35cm,
+        ..drawings.map(one => noted-data(one, drawing(one.blocks.first(), is-narrow: is-narrow), size: if is-narrow { 11.5pt } else { 13pt }, is-narrow: is-narrow)),
+      ))
+    }
+  }
+}
+
+// It is set wider and scaled down until it fits. A much longer one goes on to the next page.
+#let on-one-page(body) = context {
+  let (width, height) = (21cm - 2 * margin, 25.1cm)
+  let ratio = range(100, 69, step: -3).map(one => one / 100).find(one => measure(body, width: width / one).height * one <= height)
+  if ratio in (none, 1) { body } else {
+    block(breakable: false, scale(ratio * 100%, origin: top + left, reflow: true, block(width: width / ratio, body)))
   }
 }
 
@@ -158,6 +200,10 @@
   par(leading: 0.5em, text(size: 14pt, data.coverText))
 })
 
+#if "firstPage" in data {
+  on-one-page(first-page(data.firstPage))
+  if data.firstPage.blocks.len() > 0 { pagebreak(weak: true) }
+}
 // The first chapters share a page with the contents.
 #for it in data.opening { set text(lang: it.at("lang", default: data.lang)); draw(it) }
 #contents()

@@ -40,6 +40,7 @@ const layouts = {
   brochure: brochureParts + readFileSync(new URL('./brochure.typ', import.meta.url), 'utf8'),
   dossier:
     brochureParts +
+    readFileSync(new URL('./dossier-figures.typ', import.meta.url), 'utf8') +
     readFileSync(new URL('./dossier.typ', import.meta.url), 'utf8') +
     readFileSync(new URL('./appendices.typ', import.meta.url), 'utf8'),
   slides: brochureParts + readFileSync(new URL('./slides.typ', import.meta.url), 'utf8'),

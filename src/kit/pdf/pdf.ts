@@ -6,7 +6,7 @@ import { type Brochure, type BrochureBlock, isBrochure } from './brochure.ts';
 import { brochureData, pictureData, slideData } from './brochure-data.ts';
 import { documentColours } from './document-colours.ts';
 import { type Dossier, type DossierBlock, isDossier, pictureFiles } from './dossier.ts';
-import { contentBlock, linkedPicture, pictureRowData, writtenTableData } from './dossier-data.ts';
+import { contentBlock, drawnData, linkedPicture, pictureRowData, writtenTableData } from './dossier-data.ts';
 import {
   barLengths,
   columnWeight,
@@ -81,7 +81,17 @@ export function pageData(
 type SetText = (text: string, limit?: number) => string;
 
 function dossierData(
-  { lang, coverText, contentsDepth, opening, meta, issuedBefore09, issuedBefore010, appendices }: Dossier,
+  {
+    lang,
+    coverText,
+    contentsDepth,
+    firstPage,
+    opening,
+    meta,
+    issuedBefore09,
+    issuedBefore010,
+    appendices,
+  }: Dossier,
   set: SetText,
 ): object {
   const colon = lang === 'fr' ? '\u00a0: ' : ': ';
@@ -91,6 +101,13 @@ function dossierData(
     hasStrongSubheadings: !issuedBefore09 && !issuedBefore010,
     coverText: set(coverText),
     contentsDepth,
+    firstPage: firstPage && {
+      title: set(firstPage.title, 30),
+      lead: set(firstPage.lead),
+      summary: set(firstPage.summary.text),
+      lang: firstPage.summary.lang ?? lang,
+      blocks: blocksData(firstPage.blocks, set),
+    },
     opening: blocksData(opening, set),
     appendices: appendices && appendicesData(appendices, set),
     meta: meta.map(({ label, value }) => ({ value: set(label + colon + value, 36) })),
@@ -164,6 +181,7 @@ function blocksData(
       case 'writtenTable':
       case 'writtenPicture':
       case 'data':
+      case 'numberedNotes':
         return insertedData(block, set);
       case 'paragraph':
         return {
@@ -202,7 +220,7 @@ function blocksData(
 }
 
 function insertedData(
-  block: Extract<DossierBlock, { kind: 'writtenTable' | 'writtenPicture' | 'data' }>,
+  block: Extract<DossierBlock, { kind: 'writtenTable' | 'writtenPicture' | 'data' | 'numberedNotes' }>,
   set: SetText,
 ): object {
   const { kind } = block;
@@ -214,8 +232,17 @@ function insertedData(
       pixels: block.picture.width,
       caption: set(block.caption),
     };
-  const blocks = blocksData([contentBlock(block.content)], set);
-  return { kind, title: set(block.title), blocks, source: set(block.source) };
+  if (kind === 'numberedNotes') return { kind, notes: block.notes.map((note) => set(note)) };
+  const { content, noted } = block;
+  const isDrawn = content.kind === 'drawing' || content.kind === 'ranking';
+  const limit = isDrawn ? 22 : 60;
+  return {
+    kind,
+    title: set(block.title, limit),
+    blocks: isDrawn ? [drawnData(content, set)] : blocksData([contentBlock(content)], set),
+    source: set(block.source),
+    noted: noted && { caption: set(noted.caption), number: noted.number },
+  };
 }
 
 function qrCode(text: string): string {

@@ -2,7 +2,7 @@ import { pledgedAmount } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Candidature } from '../candidatures/queries.ts';
-import { readFiling } from '../filing/queries.ts';
+import { readWrittenPart } from '../filing/queries.ts';
 import { commitmentFacts, copiedFact, type Delivery } from '../follow-up/commitment-facts.rules.ts';
 import { copiedReport } from '../follow-up/progress.rules.ts';
 import { type Followed, readFollowUp } from '../follow-up/queries.ts';
@@ -44,7 +44,7 @@ export async function copyBefore(ctx: Pick<Ctx, 'db'>, candidatureId: string): P
 
 /** The same figures and the public commitments as they are now, each with what happened to it and where that is read. */
 export async function copyAfter(ctx: Ctx, candidature: Candidature): Promise<AuditCopy> {
-  const { toFreeze } = await readFiling(ctx, candidature);
+  const { toFreeze } = await readWrittenPart(ctx, candidature);
   const followed = await readFollowUp(ctx, candidature.id);
   return {
     at: ctx.now().toISOString(),

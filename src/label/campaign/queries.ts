@@ -8,7 +8,7 @@ import { actorLogos, listedActors, type StoredLogo } from '#register/public.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { countedBlock } from '../dossier/embeds/resolve.queries.ts';
 import { openDrafts } from '../drafting/drafts.queries.ts';
-import { readFiling } from '../filing/queries.ts';
+import { readWrittenPart } from '../filing/queries.ts';
 import { letterDeadline } from '../letters/deadline/queries.ts';
 import type { LetterDeadline } from '../letters/deadline/rules.ts';
 import { readModel } from '../letters/model/queries.ts';
@@ -52,7 +52,7 @@ export async function listAnnounced(ctx: Ctx, slug?: string): Promise<Announced[
 
 /** The dossier's figures that have a value, a source and a date, without the team's remarks. */
 export async function publishableFigures(ctx: Ctx, candidature: Candidature): Promise<AnnouncedFigure[]> {
-  const { figures } = frozenPart((await readFiling(ctx, candidature)).toFreeze);
+  const { figures } = frozenPart((await readWrittenPart(ctx, candidature)).toFreeze);
   return candidature.call.content.indicators.flatMap(({ key, name, definition }) => {
     const filled = figures.find((one) => one.indicator === key)?.figure;
     if (!filled || !('given' in filled)) return [];

@@ -4,7 +4,7 @@ import { externalCall } from '../candidatures/external.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { championsId } from '../dossier/embeds/champions.queries.ts';
 import { findBlock } from '../dossier/embeds/resolve.queries.ts';
-import { readFiling } from '../filing/queries.ts';
+import { readWrittenPart } from '../filing/queries.ts';
 import { readSupporters } from '../letters/supporters/queries.ts';
 import type { Supporters } from '../letters/supporters/rules.ts';
 import { type Frozen, frozenPart } from '../model/deposit-content.rules.ts';
@@ -25,7 +25,7 @@ export interface NoteFacts {
 }
 
 export async function readDraftContent(ctx: Ctx, candidature: Candidature): Promise<Frozen> {
-  return frozenPart((await readFiling(ctx, candidature)).toFreeze);
+  return frozenPart((await readWrittenPart(ctx, candidature)).toFreeze);
 }
 
 export async function readNoteFacts(ctx: Ctx, candidature: Candidature): Promise<NoteFacts> {

@@ -5,8 +5,8 @@ import { formatAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import type { Dossier } from '#kit/pdf/dossier.ts';
-import type { PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
+import type { Dossier, DossierBlock } from '#kit/pdf/dossier.ts';
+import type { PdfBar, PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
 import { fillingWords } from '#kit/questionnaire/messages.ts';
 import { answerBlocks as replyBlocks } from '#kit/questionnaire/reading/shown.ts';
 import { lowerBoundWords } from '#register/public.ts';
@@ -17,8 +17,10 @@ import { ruleBlocks } from '../dossier/governance/label-request.component.tsx';
 import { governanceWords } from '../dossier/governance/messages.ts';
 import { withAnswerKey } from '../dossier/word/keys.rules.ts';
 import { filingWords } from '../filing/messages.ts';
+import { overviewWords } from '../filing/overview.messages.ts';
 import { langOf, textIn } from '../letters/model/rules.ts';
 import { pledgeId } from '../letters/pledge.rules.ts';
+import { blockNotes } from '../model/block-notes.rules.ts';
 import { type CallCriterion, repeatsItsName } from '../model/call-content.rules.ts';
 import type { DepositCommitment, Filled, Frozen } from '../model/deposit-content.rules.ts';
 import { colleges, holders } from '../model/governance.rules.ts';
@@ -26,6 +28,7 @@ import { blocksOf, type RichAnswer } from '../model/rich-answer.rules.ts';
 import { type Printing, pictureOf, writtenBlocks } from './answer-blocks.component.ts';
 import { attachmentName, attachmentsOf, printedSlotName } from './attachments.component.ts';
 import { PrintedFigures } from './figures.component.ts';
+import { firstPage } from './first-page.component.ts';
 import { amountText, letterBlocks, printedPledge } from './letters.component.ts';
 import { downloadWords } from './messages.ts';
 import type { PrintedDossier } from './queries.ts';
@@ -35,11 +38,8 @@ export function dossierDocument(dossier: PrintedDossier, printing: Printing): Do
   const { lang, look } = printing;
   const w = inLang(downloadWords, lang);
   const { content, call } = dossier;
-  const figures = new PrintedFigures(call.content, content, lang);
   const cover = pictureOf(content.cover, content.cover?.alt[lang] ?? '', printing);
-  const definitions = [...Map.groupBy(blocksOf(content), (one) => one[lang].definition)].map(
-    ([definition, blocks]) => muted(`${blocks.map((one) => one[lang].title).join(', ')}. ${definition}`),
-  );
+  const notes = blockNotes(content, lang);
   return {
     ...documentFrame(dossier, lang),
     layout: 'dossier',
@@ -50,17 +50,55 @@ export function dossierDocument(dossier: PrintedDossier, printing: Printing): Do
     // With a single criterion, the contents would have one line for all the answers.
     contentsDepth: call.content.criteria.length === 1 && !dossier.isBefore09 ? 2 : 1,
     issuedBefore010: dossier.isBefore010,
+    ...(notes ? notedBody(dossier, { ...printing, notes }) : earlierBody(dossier, printing)),
+  };
+}
+
+type Body = Pick<Dossier, 'firstPage' | 'opening' | 'blocks'>;
+
+function notedBody(dossier: PrintedDossier, printing: Printing): Body {
+  const { lang, notes } = printing;
+  const w = inLang(downloadWords, lang);
+  const { content, call } = dossier;
+  const figures = new PrintedFigures(call.content, content, lang, notes?.texts);
+  const sources: DossierBlock[] = [
+    ...(content.territory?.length ? [muted(w.covers(content.territory.join(', ')))] : []),
+    ...(figures.notes().length > 0 ? [{ kind: 'numberedNotes', notes: figures.notes() } as const] : []),
+  ];
+  return {
+    firstPage: firstPage(dossier, printing),
+    opening: chapter(w.keyFigures, figures.keyFigures()),
+    blocks: chapters(dossier, lang, figures, (text, rich) => writtenBlocks(text, rich, printing), {
+      territory: [],
+      sources: chapter(overviewWords.notes[lang], sources),
+      drawSeries: (title, items): DossierBlock => ({
+        kind: 'data',
+        title,
+        noted: { caption: '', number: null },
+        content: { kind: 'drawing', shape: 'columns', items },
+        source: '',
+      }),
+    }),
+  };
+}
+
+/** Of a version that was filed without a first page. Its files keep their bytes. */
+function earlierBody(dossier: PrintedDossier, printing: Printing): Body {
+  const { lang } = printing;
+  const w = inLang(downloadWords, lang);
+  const { content, call } = dossier;
+  const figures = new PrintedFigures(call.content, content, lang);
+  const definitions = [...Map.groupBy(blocksOf(content), (one) => one[lang].definition)].map(
+    ([definition, blocks]) => muted(`${blocks.map((one) => one[lang].title).join(', ')}. ${definition}`),
+  );
+  return {
     opening: [
       ...chapter(w.summary, summaryBlocks(dossier, lang)),
       ...chapter(w.keyFigures, figures.keyFigures()),
     ],
-    blocks: chapters(
-      dossier,
-      lang,
-      figures,
-      (text, rich) => writtenBlocks(text, rich, printing),
-      definitions,
-    ),
+    blocks: chapters(dossier, lang, figures, (text, rich) => writtenBlocks(text, rich, printing), {
+      sources: chapter(w.sources, [...figures.sources(), ...definitions]),
+    }),
   };
 }
 
@@ -97,12 +135,19 @@ function documentFrame(dossier: PrintedDossier, lang: Lang): Omit<PdfDocument, '
 
 type Written<Block> = (text: string, rich: RichAnswer | undefined) => Block[];
 
+/** The chapters and charts that differ between layouts. */
+interface LayoutParts<Block> {
+  readonly territory?: readonly string[];
+  readonly sources?: readonly (Block | PdfBlock)[];
+  readonly drawSeries?: (title: string, bars: PdfBar[]) => Block;
+}
+
 function chapters<Block>(
   dossier: PrintedDossier,
   lang: Lang,
   figures: PrintedFigures,
   written: Written<Block>,
-  definitions: readonly PdfBlock[] = [],
+  { territory = dossier.content.territory, sources, drawSeries }: LayoutParts<Block> = {},
 ): (Block | PdfBlock)[] {
   const w = inLang(downloadWords, lang);
   const { content, call, deposit } = dossier;
@@ -110,7 +155,7 @@ function chapters<Block>(
   return [
     ...chapter<PdfBlock>(
       filingWords.territory[lang],
-      content.territory?.length ? [{ kind: 'paragraph', text: content.territory.join(', ') }] : [],
+      territory?.length ? [{ kind: 'paragraph', text: territory.join(', ') }] : [],
     ),
     ...chapter(
       fillingWords.questionnaire[lang],
@@ -121,7 +166,7 @@ function chapters<Block>(
     ...call.content.criteria.flatMap((criterion, rank) =>
       chapter(`${rank + 1}. ${criterion.name[lang]}`, [
         ...answerBlocks(dossier, criterion, lang, written),
-        ...figures.ofCriterion(criterion.key),
+        ...figures.ofCriterion(criterion.key, drawSeries),
         ...(dossier.isBefore09 ? [] : figures.cautions(criterion.key)),
         ...missingFigures(dossier, criterion, lang),
       ]),
@@ -133,7 +178,7 @@ function chapters<Block>(
     ...chapter(w.letters, letterBlocks(dossier, lang)),
     ...chapter(filingWords.recommendations[lang], recommendationBlocks(content, lang)),
     ...chapter(w.attachments, attachmentBlocks(dossier, lang)),
-    ...chapter(w.sources, [...figures.sources(), ...definitions]),
+    ...(sources ?? chapter(w.sources, figures.sources())),
     ...checksum,
   ];
 }

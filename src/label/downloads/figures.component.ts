@@ -19,7 +19,8 @@ export class PrintedFigures {
   readonly #given: readonly Given[];
   readonly #sources: readonly string[];
 
-  constructor(call: CallContent, { figures }: Frozen, lang: Lang) {
+  /** `notesBefore` are the document's other notes, which its sources follow. */
+  constructor(call: CallContent, { figures }: Frozen, lang: Lang, notesBefore: readonly string[] = []) {
     const indicators = call.criteria.flatMap(({ key }) =>
       call.indicators.filter((one) => one.criterion === key),
     );
@@ -29,7 +30,7 @@ export class PrintedFigures {
       return filled && 'given' in filled ? [{ indicator, figure: filled.given }] : [];
     });
     const all = this.#given.flatMap(({ figure }) => [figure, ...(figure.earlier ?? [])]);
-    this.#sources = [...new Set(all.map(sourceText))].filter((text) => text !== '');
+    this.#sources = [...new Set([...notesBefore, ...all.map(sourceText)])].filter((text) => text !== '');
   }
 
   keyFigures(): PdfBlock[] {
@@ -42,7 +43,10 @@ export class PrintedFigures {
   }
 
   /** A table, a chart for each figure that has earlier values, and one for figures of the same unit and perimeter. */
-  ofCriterion(key: string): PdfBlock[] {
+  ofCriterion<Series = PdfBlock>(
+    key: string,
+    drawSeries?: (title: string, bars: PdfBar[]) => Series,
+  ): (PdfBlock | Series)[] {
     const lang = this.#lang;
     const w = inLang(downloadWords, lang);
     const given = this.#given.filter(({ indicator }) => indicator.criterion === key);
@@ -53,10 +57,11 @@ export class PrintedFigures {
       figure.perimeter[lang],
       this.#dated(figure),
     ]);
-    const series = given.flatMap(({ indicator, figure }): PdfBlock[] => {
+    const series = given.flatMap(({ indicator, figure }): (PdfBlock | Series)[] => {
       if (!figure.earlier) return [];
       const bars = [...figure.earlier, figure].map((one) => this.#bar(this.#dated(one), one));
-      return [{ kind: 'chart', caption: `${indicator.name[lang]} (${figure.perimeter[lang]})`, bars }];
+      const caption = `${indicator.name[lang]} (${figure.perimeter[lang]})`;
+      return [drawSeries?.(caption, bars) ?? { kind: 'chart', caption, bars }];
     });
     const comparable = Map.groupBy(
       given.filter(({ figure }) => figure.value !== null && figure.unit.fr !== ''),
@@ -88,6 +93,10 @@ export class PrintedFigures {
         text: `${indicator.name[this.#lang]}. ${figure.mark === 'P' ? w.secondHand : w.unconfirmed}`,
         muted: true,
       }));
+  }
+
+  notes(): readonly string[] {
+    return this.#sources;
   }
 
   sources(): PdfBlock[] {

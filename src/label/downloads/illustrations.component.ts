@@ -3,22 +3,29 @@
 import { withPictureLayouts } from '#kit/formats/rich-text.ts';
 import { embedsOf, sourceMax } from '../dossier/answers/rules.ts';
 import type { Frozen } from '../model/deposit-content.rules.ts';
-import { blocksOf, type LogoFile, type Look, type ShownFile, shownFile } from '../model/rich-answer.rules.ts';
+import {
+  type AnswerBlock,
+  blocksOf,
+  type LogoFile,
+  type Look,
+  type ShownFile,
+  shownFile,
+} from '../model/rich-answer.rules.ts';
 import { pictureName } from '../model/rich-answer-text.rules.ts';
 import { mapImage } from './answer-blocks.component.ts';
 import type { DossierFile } from './dossier-file.rules.ts';
 import type { FilePicture, Illustrations } from './illustrations.rules.ts';
 import { downloadWords } from './messages.ts';
 
-/** Undefined for a dossier of plain answers without a cover. `files` are the hashes of the pictures that are not lost. */
+/** Undefined for a dossier of plain answers without a cover or a first page. `files` are the hashes of the pictures that are not lost. */
 export function illustrationsOf(
   content: Frozen,
   look: Look,
   files: ReadonlySet<string>,
 ): Illustrations | undefined {
   const answers = content.answers.flatMap(({ question, rich }) => (rich ? { key: question, ...rich } : []));
-  const { cover } = content;
-  if (answers.length === 0 && !cover) return undefined;
+  const { cover, overview = [] } = content;
+  if (answers.length === 0 && !cover && overview.length === 0) return undefined;
   const named = (
     file: LogoFile | null | undefined,
     format: ShownFile['format'],
@@ -27,6 +34,18 @@ export function illustrationsOf(
     file && files.has(file.sha256)
       ? { filename: pictureName(shownFile(file, format, id)), sha256: file.sha256 }
       : null;
+  const fileBlock = (block: AnswerBlock): Illustrations['blocks'][number] => ({
+    id: block.id,
+    kind: block.kind,
+    day: block.day,
+    fr: { ...block.fr, items: [...block.fr.items] },
+    en: { ...block.en, items: [...block.en.items] },
+    credit: block.credit ?? '',
+    ...(block.shape && { shape: block.shape }),
+    ...(block.isWide && { isWide: true }),
+    picture: named(mapImage(block, look), 'jpeg'),
+    logos: (block.logos ?? []).map((logo) => named(logo, 'png')),
+  });
   const coverPicture = named(cover, 'jpeg');
   return {
     answers: answers.map(({ key, text }) => ({ key, ...withLayoutsApart(text) })),
@@ -36,17 +55,8 @@ export function illustrationsOf(
         const picture = named(image, 'jpeg', image.id);
         return picture ? { id: image.id, picture } : [];
       }),
-    blocks: blocksOf(content).map((block) => ({
-      id: block.id,
-      kind: block.kind,
-      day: block.day,
-      fr: { ...block.fr, items: [...block.fr.items] },
-      en: { ...block.en, items: [...block.en.items] },
-      credit: block.credit ?? '',
-      ...(block.isWide && { isWide: true }),
-      picture: named(mapImage(block, look), 'jpeg'),
-      logos: (block.logos ?? []).map((logo) => named(logo, 'png')),
-    })),
+    blocks: blocksOf(content).map(fileBlock),
+    ...(overview.length > 0 && { overview: overview.map(fileBlock) }),
     cover: cover && coverPicture ? { picture: coverPicture, alt: cover.alt, credit: cover.credit } : null,
     colour: look.colour,
     logo: named(look.logo, 'png'),

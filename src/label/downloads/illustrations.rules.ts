@@ -10,12 +10,25 @@ const picture = z.object({
   sha256: z.string().regex(/^[0-9a-f]{64}$/),
 });
 
+const item = z.object({
+  label: line,
+  text: line,
+  value: z.number().nullable(),
+  note: line,
+  isHighlighted: z.boolean().optional(),
+  figures: z
+    .array(z.object({ value: line, label: line }))
+    .max(4)
+    .readonly()
+    .optional(),
+});
+
 const texts = z.object({
   title: line,
-  items: z
-    .array(z.object({ label: line, text: line, value: z.number().nullable(), note: line }))
-    .min(1)
-    .max(200),
+  claim: line.optional(),
+  items: z.array(item).min(1).max(200),
+  caption: line.optional(),
+  caveat: text.optional(),
   remark: text.optional(),
   definition: text,
   perimeter: text,
@@ -29,6 +42,7 @@ const block = z.object({
   fr: texts,
   en: texts,
   credit: line,
+  shape: z.enum(['bars', 'columns', 'steps', 'dots']).optional(),
   isWide: z.boolean().optional(),
   picture: picture.nullable(),
   logos: z.array(picture.nullable()).max(200),
@@ -52,6 +66,8 @@ export const illustrationsShape = z.object({
     .refine((all) => all.flatMap((one) => embedsOf({ ...one, syntax: 2 })).length <= embedsMax),
   images: z.array(z.object({ id, picture })).max(embedsMax),
   blocks: z.array(block).max(embedsMax),
+  /** The first page. */
+  overview: z.array(block).max(5).optional(),
   cover: z.object({ picture, alt: z.object({ fr: line, en: line }), credit: line.nullable() }).nullable(),
   colour: z
     .string()
@@ -65,10 +81,10 @@ export type FilePicture = z.output<typeof picture>;
 
 export function picturesIn(illustrations: Illustrations | undefined): FilePicture[] {
   if (!illustrations) return [];
-  const { images, blocks, cover, logo } = illustrations;
+  const { images, blocks, overview = [], cover, logo } = illustrations;
   const all = [
     ...images.map((one) => one.picture),
-    ...blocks.flatMap((one) => [one.picture, ...one.logos]),
+    ...[...blocks, ...overview].flatMap((one) => [one.picture, ...one.logos]),
     cover?.picture,
     logo,
   ];

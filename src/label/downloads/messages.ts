@@ -14,6 +14,15 @@ export const downloadWords = {
   submittedOn: { fr: 'Déposé le', en: 'Submitted on' },
   contents: { fr: 'Sommaire', en: 'Contents' },
   summary: { fr: 'Le projet en bref', en: 'The project in brief' },
+  applies: {
+    fr: (carrier: string, call: string) =>
+      `Candidature portée par ${carrier}, en réponse à l’appel «\u00a0${call}\u00a0».`,
+    en: (carrier: string, call: string) => `An application by ${carrier} to the call “${call}”.`,
+  },
+  covers: {
+    fr: (places: string) => `Territoire\u00a0: ${places}.`,
+    en: (places: string) => `Territory: ${places}.`,
+  },
   keyFigures: { fr: 'Chiffres clés', en: 'Key figures' },
   figures: { fr: 'Chiffres', en: 'Figures' },
   indicator: { fr: 'Indicateur', en: 'Indicator' },

@@ -1,6 +1,8 @@
 import type { VNode } from 'preact';
-import type { Screen } from '#kit/http/visit.ts';
+import { mayWithAny } from '#kit/context/viewer.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
+import { findingsPath, registerPermissions } from '#register/public.ts';
 import { ownDossier } from '../candidatures/access.page.ts';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import { dossierNavWords } from '../core/dossier.messages.ts';
@@ -13,12 +15,25 @@ import { questionAddress } from '../dossier/writing/rules.ts';
 import { TeamworkSummary } from '../dossier/writing/summary.component.tsx';
 import { DossierCover } from '../filing/cover.component.tsx';
 import { FrozenAnswers, FrozenSupport } from '../filing/deposit-content.component.tsx';
+import { DossierOverview } from '../filing/overview.component.tsx';
+import { overviewWords } from '../filing/overview.messages.ts';
 import { readFiling } from '../filing/queries.ts';
 import { SummaryFact } from '../filing/territory-and-votes.component.tsx';
+import { blockNotes } from '../model/block-notes.rules.ts';
 import type { CallQuestion } from '../model/call-content.rules.ts';
 import { frozenPart } from '../model/deposit-content.rules.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
 import { draftingWords } from './messages.ts';
+
+function FindingsHint({ visit }: { readonly visit: Visit }): VNode | null {
+  const { lang, viewer, href } = visit;
+  if (!mayWithAny(viewer, registerPermissions, 'register.configure')) return null;
+  return (
+    <p class="muted no-print">
+      {overviewWords.follows[lang]} <a href={href(findingsPath)}>{overviewWords.choose[lang]}</a>
+    </p>
+  );
+}
 
 /** GET /candidatures/:slug/dossier/lecture */
 export const showWholeDraft: Screen = async (visit) => {
@@ -38,7 +53,7 @@ export const showWholeDraft: Screen = async (visit) => {
       )}
     </TeamworkSummary>
   );
-  const shared = { visit, slug, content };
+  const shared = { visit, slug, content, notes: blockNotes(content, lang) };
   return page(visit, {
     title: dossierNavWords.wholeDraft[lang],
     ...dossierFrame(lang, candidature),
@@ -52,6 +67,9 @@ export const showWholeDraft: Screen = async (visit) => {
             <SummaryFact lang={lang} summary={toFreeze.summary} />
           </dl>
         )}
+        <DossierOverview {...shared} images={draftImages(slug)}>
+          {mayStillChange(state) && <FindingsHint visit={visit} />}
+        </DossierOverview>
         <VersionLabelAndRules lang={lang} call={call.content} content={content} />
         <FrozenAnswers
           {...shared}

@@ -84,7 +84,7 @@ async function addChampions({ tx, at, candidature, material }: Draft): Promise<v
       value: null,
       note: note[lang],
     })),
-    definition: championsWords.definition[lang](champions.length, champions.length),
+    definition: championsWords.selected[lang],
     perimeter: candidature.carrier,
     source: material.source[lang],
   });

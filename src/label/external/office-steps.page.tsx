@@ -13,7 +13,7 @@ import { ownAddress } from '../candidatures/own-address.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { figureText } from '../dossier/figures/figure.component.tsx';
-import { readFiling } from '../filing/queries.ts';
+import { readWrittenPart } from '../filing/queries.ts';
 import { removedItems } from './items.queries.ts';
 import { type CallItem, itemId } from './items.rules.ts';
 import { officeCallWords } from './office-call.messages.ts';
@@ -89,7 +89,7 @@ async function renewalOffer(visit: Visit, { slug, organisationId }: Candidature)
 export async function noLongerAsked({ ctx, lang }: Visit, candidature: Candidature): Promise<VNode | null> {
   const removed = await removedItems(ctx, candidature);
   if (removed.length === 0) return null;
-  const { toFreeze: draft } = await readFiling(ctx, candidature);
+  const { toFreeze: draft } = await readWrittenPart(ctx, candidature);
   const textOf = ({ kind, key }: CallItem): string | null | undefined => {
     if (kind === 'question') {
       const answer = draft.answers.find((one) => one.question === key);

@@ -1,4 +1,4 @@
-import type { Said } from '#kit/base/i18n.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
 import { canonicalJson, type Json } from '#kit/formats/canonical-json.ts';
 import { withoutLiteralMarks } from '#kit/formats/plain-text.ts';
 import { answerDifferences } from '#kit/questionnaire/reading/shown.ts';
@@ -15,6 +15,7 @@ import type {
 } from '../model/deposit-content.rules.ts';
 import type { GovernanceContent } from '../model/governance.rules.ts';
 import type { NamedLabel } from '../model/label-request.rules.ts';
+import { overviewLines } from '../model/overview.rules.ts';
 import type { Cover } from '../model/rich-answer.rules.ts';
 
 /** One thing before and after; null where it was not there. */
@@ -40,6 +41,7 @@ export interface VersionDifference {
   readonly covers: readonly Changed<Cover>[];
   readonly labels: readonly Changed<NamedLabel>[];
   readonly summaries: readonly Changed<Said>[];
+  readonly overviews: readonly Changed<Said>[];
 }
 
 /** Compares two versions, filed or not, item by item: a text by its words, all the rest as it stood before and after. */
@@ -69,6 +71,9 @@ export function compareVersions(before: ComparedVersion, after: ComparedVersion)
     // A version filed before release 0.9 does not hold its label.
     labels: before.label && after.label ? changes([before.label], [after.label], () => 'label') : [],
     summaries: changes(summaries(before), summaries(after), () => 'summary'),
+    // A version filed before release 0.11 has no first page.
+    overviews:
+      before.overview && after.overview ? changes(overviews(before), overviews(after), () => 'overview') : [],
     replies: asked
       ? answerDifferences(asked, before.questionnaire?.answers ?? {}, after.questionnaire?.answers ?? {})
       : [],
@@ -85,6 +90,11 @@ function letterKey(letter: Frozen['letters'][number], { letters }: Frozen): stri
   const key = nameKey(letter.structure);
   const rank = letters.filter((one) => isSameOrganisation(one.structure, letter.structure)).indexOf(letter);
   return rank > 0 ? `${key}-${rank}` : key;
+}
+
+function overviews({ overview = [] }: Frozen): Said[] {
+  const text = (lang: Lang): string => overviewLines(overview, lang).join('\n\n');
+  return overview.length === 0 ? [] : [{ fr: text('fr'), en: text('en') }];
 }
 
 const bodies = ({ governance }: Frozen): GovernanceContent[] => (governance ? [governance] : []);

@@ -36,6 +36,7 @@ import {
   type VersionDifference,
 } from './compare-versions.rules.ts';
 import { comparisonWords } from './messages.ts';
+import { overviewWords } from './overview.messages.ts';
 import { readFiling } from './queries.ts';
 
 type VersionDifferencesProps = {
@@ -54,6 +55,7 @@ export function VersionDifferences({ visit, call, difference }: VersionDifferenc
     <>
       <LabelDifference visit={visit} difference={difference} />
       <SummaryDifference visit={visit} difference={difference} />
+      <OverviewDifference visit={visit} difference={difference} />
       <Kind name={fillingWords.questionnaire[lang]} id="questionnaire" count={replies.length}>
         {replies.map(({ where, was, now }, rank) => (
           <article key={rank}>
@@ -196,6 +198,17 @@ function SummaryDifference({ visit, difference }: Omit<VersionDifferencesProps, 
           change={one}
           say={(text) => <TypedText text={textIn(text, lang)} lang={langOf(text, lang)} />}
         />
+      ))}
+    </Kind>
+  );
+}
+
+function OverviewDifference({ visit, difference }: Omit<VersionDifferencesProps, 'call'>): VNode {
+  const { lang } = visit;
+  return (
+    <Kind name={overviewWords.title[lang]} id="overview" count={difference.overviews.length}>
+      {difference.overviews.map((one) => (
+        <Both key={one.key} visit={visit} change={one} say={(text) => <TypedText text={text[lang]} />} />
       ))}
     </Kind>
   );

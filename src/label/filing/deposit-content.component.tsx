@@ -15,6 +15,7 @@ import { dossierWords } from '../core/dossier.messages.ts';
 import { AnswerText } from '../dossier/answers/text.component.tsx';
 import { FigureProof, figureText } from '../dossier/figures/figure.component.tsx';
 import { letterAddress, pieceAddress } from '../dossier/pieces/slots.component.tsx';
+import type { BlockNotes } from '../model/block-notes.rules.ts';
 import {
   type CallContent,
   type CallCriterion,
@@ -24,6 +25,7 @@ import {
 import { slotName } from '../model/completeness.rules.ts';
 import type { DepositContent, DepositFigure, Filled } from '../model/deposit-content.rules.ts';
 import { filingWords } from './messages.ts';
+import { DossierNotes } from './overview.component.tsx';
 
 type FrozenAnswersProps = {
   readonly visit: Visit;
@@ -36,6 +38,8 @@ type FrozenAnswersProps = {
   readonly reader?: 'guest';
   /** Where its reader finds a file of it, when that is not where the team does. */
   readonly pieceAt?: (id: string) => string;
+  /** Printed after the answers. Without them, each data block gives its own source. */
+  readonly notes?: BlockNotes | undefined;
   /** Drawn under a question's title, for those who write the draft. */
   readonly underQuestion?: (question: CallCriterion['questions'][number]) => VNode;
 };
@@ -53,6 +57,7 @@ export function FrozenAnswers(props: FrozenAnswersProps) {
           <FrozenCriterion {...props} criterion={criterion} />
         </section>
       ))}
+      <DossierNotes lang={lang} notes={props.notes} />
       <FrozenPieces {...props} />
     </>
   );
@@ -91,6 +96,7 @@ export function FrozenCriterion({
                 visit={visit}
                 answer={{ text: answer.given, rich }}
                 images={props.images}
+                notes={props.notes}
                 topHeading={asks ? 4 : 3}
               />
             )}

@@ -21,12 +21,14 @@ import { labelWords } from '../core/messages.ts';
 import { examinerPermissions, labelPermissions } from '../core/permissions.ts';
 import { FrozenGovernance } from '../dossier/governance/governance.component.tsx';
 import { VersionLabelAndRules } from '../dossier/governance/label-request.component.tsx';
+import { blockNotes } from '../model/block-notes.rules.ts';
 import { DossierCover } from './cover.component.tsx';
 import { FrozenAnswers, FrozenSupport } from './deposit-content.component.tsx';
 import { ReceiptLink } from './deposit-list.component.tsx';
 import { nameAsFiled } from './filed-version.queries.ts';
 import { laterVotes } from './later-votes.component.tsx';
 import { comparisonWords, filingWords } from './messages.ts';
+import { DossierOverview } from './overview.component.tsx';
 import { territoryAndVotes } from './territory-and-votes.component.tsx';
 
 /** The submitted version at this address, for its team and for those who examine it. */
@@ -60,6 +62,7 @@ export const showDeposit: Screen = async (visit) => {
     deposit.content.commitments.some((one) => one.id === id),
   );
   const folder = `/candidatures/${slug}/depots/${number}`;
+  const notes = blockNotes(deposit.content, lang);
   return page(visit, {
     title: isExternal ? w.version(number) : w.frozen(number),
     ...(ours ? dossierFrame(lang, candidature) : { crumbs: publicCrumbs(lang, slug, title) }),
@@ -98,6 +101,7 @@ export const showDeposit: Screen = async (visit) => {
         {await originNotice(visit, candidature, deposit.at)}
         {await territoryAndVotes(visit, candidature.id, deposit)}
         {await laterVotes(visit, candidature.id, deposit.at)}
+        <DossierOverview visit={visit} content={deposit.content} images={`${folder}/images`} notes={notes} />
         <VersionLabelAndRules
           lang={lang}
           call={call.content}
@@ -110,6 +114,7 @@ export const showDeposit: Screen = async (visit) => {
           slug={slug}
           call={call.content}
           content={deposit.content}
+          notes={notes}
         />
         <FrozenSupport visit={visit} slug={slug} content={deposit.content} />
         <Corrections visit={visit} corrections={corrections} mayEdit={false} />

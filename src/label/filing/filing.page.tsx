@@ -21,6 +21,7 @@ import { FrozenGovernance } from '../dossier/governance/governance.component.tsx
 import { VersionLabelAndRules } from '../dossier/governance/label-request.component.tsx';
 import { missingFrom } from '../dossier/tasks.rules.ts';
 import { attachmentWarnings } from '../letters/files/attachments.component.tsx';
+import { blockNotes } from '../model/block-notes.rules.ts';
 import { draftFingerprint, frozenPart, hasUnansweredRecommendation } from '../model/deposit-content.rules.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
 import { fileCandidature } from './actions.ts';
@@ -30,6 +31,7 @@ import { filingWords } from './messages.ts';
 import { MissingList } from './missing-items.component.tsx';
 import { OldFigures } from './old-figures.page.tsx';
 import { oldFigures } from './old-figures.queries.ts';
+import { DossierOverview } from './overview.component.tsx';
 import { printWarningList } from './print-warnings.component.tsx';
 import { filingDoor, readFiling, unchangedVersion } from './queries.ts';
 import { SummaryFact } from './territory-and-votes.component.tsx';
@@ -86,6 +88,7 @@ export const showFiling: Screen = async (visit) => {
   const deposits = await listDeposits(ctx, candidature.id);
   const missing = missingFrom(call.content, draft);
   const content = frozenPart(toFreeze);
+  const shown = { visit, slug, content, images: draftImages(slug), notes: blockNotes(content, lang) };
   const next = mayStillChange(candidature.state) && missing[0];
   const last = deposits.at(-1);
   const unchanged = await unchangedVersion(ctx, candidature, toFreeze);
@@ -122,14 +125,9 @@ export const showFiling: Screen = async (visit) => {
             <SummaryFact lang={lang} summary={toFreeze.summary} />
           </dl>
         )}
+        <DossierOverview {...shown} />
         <VersionLabelAndRules lang={lang} call={call.content} content={content} />
-        <FrozenAnswers
-          images={draftImages(slug)}
-          visit={visit}
-          slug={slug}
-          call={call.content}
-          content={content}
-        />
+        <FrozenAnswers {...shown} call={call.content} />
         <FrozenSupport visit={visit} slug={slug} content={content} />
         <FrozenGovernance visit={visit} content={content.governance} />
       </>

@@ -19,6 +19,7 @@ import { renewalDeadline } from '../candidatures/renewal.queries.ts';
 import { citedResolutions } from '../commitments/resolutions.queries.ts';
 import { dossierCommitments, isCounted } from '../commitments/status.queries.ts';
 import { readDraft, type SavedAnswer, type SavedDraft } from '../dossier/draft.queries.ts';
+import { readOverview } from '../dossier/embeds/overview.queries.ts';
 import { coverAmong, readAssets } from '../dossier/embeds/queries.ts';
 import { withEmbeds } from '../dossier/embeds/resolve.queries.ts';
 import { isCountedMinimum } from '../dossier/figures/counts.rules.ts';
@@ -82,6 +83,12 @@ export interface Filing {
 
 /** Reads what filing would freeze now: the summary page shows it, and the act of filing reads it again. */
 export async function readFiling(ctx: Ctx, candidature: Candidature): Promise<Filing> {
+  const filing = await readWrittenPart(ctx, candidature);
+  return { ...filing, toFreeze: { ...filing.toFreeze, overview: await readOverview(ctx, candidature) } };
+}
+
+/** The same without the first page, which takes long to count. */
+export async function readWrittenPart(ctx: Ctx, candidature: Candidature): Promise<Filing> {
   const draft = await readDraft(ctx, candidature.id);
   const { chosen, counted } = await chosenFigures(ctx, candidature.id, draft);
   const territory = await findScope(ctx, 'territory', candidature.organisationId);
@@ -237,7 +244,9 @@ export async function unchangedVersion(
   if (!last) return null;
   const toFreeze = read ?? (await readFiling(ctx, candidature)).toFreeze;
   const isSame =
-    frozenFingerprint(last.content) === draftFingerprint(toFreeze) &&
+    // A first page is no change from a version that could not have one.
+    frozenFingerprint(last.content) ===
+      draftFingerprint(last.content.overview ? toFreeze : { ...toFreeze, overview: [] }) &&
     isDeepStrictEqual(last.content.summary ?? null, toFreeze.summary ?? null);
   return isSame ? number : null;
 }

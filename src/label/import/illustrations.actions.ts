@@ -4,8 +4,8 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { resizeImage } from '#kit/files/images.ts';
 import { type ImageFile, storeImage } from '#kit/files/stored-image.ts';
 import { logoBytes } from '#register/public.ts';
-import { type FilePicture, picturesIn } from '../downloads/illustrations.rules.ts';
-import { type DossierAsset, logoSize, pictureSize } from '../model/rich-answer.rules.ts';
+import { type FilePicture, type Illustrations, picturesIn } from '../downloads/illustrations.rules.ts';
+import { type AnswerBlock, type DossierAsset, logoSize, pictureSize } from '../model/rich-answer.rules.ts';
 import { attachmentKey, type DossierArchive } from './archive.queries.ts';
 import { brandingHash, importedId } from './illustrations.rules.ts';
 import type { Upload } from './queries.ts';
@@ -35,10 +35,26 @@ export async function importedAssets(
     hasFailed ||= !stored?.ok;
     return stored?.ok ? stored.value : null;
   };
+  const storeBlock = async (block: Illustrations['blocks'][number]): Promise<AnswerBlock> => {
+    const picture = (await store(block.picture, pictureSize)) ?? undefined;
+    const logos: (ImageFile | null)[] = [];
+    for (const one of block.logos) logos.push(await store(one, logoSize));
+    return { ...block, id: importedId(block), picture, logos };
+  };
   const { images, blocks, cover, colour } = illustrations;
+  const overview: AnswerBlock[] = [];
+  for (const block of illustrations.overview ?? []) overview.push(await storeBlock(block));
   const logo = await store(illustrations.logo, logoSize);
   const assets: DossierAsset[] = [
-    { kind: 'branding', content: { colour, logo, importedAs: brandingHash(illustrations) } },
+    {
+      kind: 'branding',
+      content: {
+        colour,
+        logo,
+        importedAs: brandingHash(illustrations),
+        ...(overview.length > 0 && { overview }),
+      },
+    },
   ];
   const photo = cover && (await store(cover.picture, pictureSize));
   if (cover && photo)
@@ -47,11 +63,6 @@ export async function importedAssets(
     const image = await store(picture, pictureSize);
     if (image) assets.push({ kind: 'image', content: { ...image, id } });
   }
-  for (const block of blocks) {
-    const picture = (await store(block.picture, pictureSize)) ?? undefined;
-    const logos: (ImageFile | null)[] = [];
-    for (const one of block.logos) logos.push(await store(one, logoSize));
-    assets.push({ kind: 'block', content: { ...block, id: importedId(block), picture, logos } });
-  }
+  for (const block of blocks) assets.push({ kind: 'block', content: await storeBlock(block) });
   return hasFailed ? null : assets;
 }

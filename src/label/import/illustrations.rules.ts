@@ -2,6 +2,7 @@
 import { sha256 } from '#kit/base/ids.ts';
 import { withPictureLayouts } from '#kit/formats/rich-text.ts';
 import type { Illustrations } from '../downloads/illustrations.rules.ts';
+import { overviewLines } from '../model/overview.rules.ts';
 import { importedPrefix } from '../model/rich-answer.rules.ts';
 
 /** Other values get another id, so that an earlier version of an answer keeps its own. */
@@ -21,7 +22,7 @@ export function importedText(illustrations: Illustrations | undefined, key: stri
   });
 }
 
-/** Changes with the cover, the colour or the logo. */
-export function brandingHash({ cover, colour, logo }: Illustrations): string {
-  return sha256(JSON.stringify([cover, colour, logo]));
+/** Changes with the cover, the colour, the logo or the first page. */
+export function brandingHash({ cover, colour, logo, overview = [] }: Illustrations): string {
+  return sha256(JSON.stringify([cover, colour, logo, ...overviewLines(overview, 'fr')]));
 }

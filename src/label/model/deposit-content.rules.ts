@@ -6,8 +6,9 @@ import { canonicalJson, type Json } from '#kit/formats/canonical-json.ts';
 import type { CallContent, Mark } from './call-content.rules.ts';
 import type { GovernanceContent } from './governance.rules.ts';
 import type { NamedLabel } from './label-request.rules.ts';
+import { overviewLines } from './overview.rules.ts';
 import type { FiledQuestionnaire } from './questionnaire.rules.ts';
-import type { Cover, RichAnswer } from './rich-answer.rules.ts';
+import type { AnswerBlock, Cover, RichAnswer } from './rich-answer.rules.ts';
 import { plainAnswer } from './rich-answer-text.rules.ts';
 
 /** A piece as it was when the file was deposited. */
@@ -37,6 +38,8 @@ export interface DepositContent {
   readonly territory?: readonly string[];
   /** The project in a few sentences. An empty English text stands for the French one. Absent before release 0.9, and where there is none. */
   readonly summary?: Said;
+  /** The data of its first page, which may be empty. Absent before release 0.11, whose versions keep their layout. */
+  readonly overview?: readonly AnswerBlock[];
   /** By key of the call, in its order. Persons are not named: the journal knows who wrote. */
   readonly answers: readonly {
     readonly question: string;
@@ -155,6 +158,7 @@ export interface DraftToFreeze {
   readonly title: Said;
   readonly territory?: readonly string[];
   readonly summary?: Said | null;
+  readonly overview?: readonly AnswerBlock[];
   readonly call: { readonly slug: string; readonly version: number; readonly content: CallContent };
   readonly answers: readonly {
     question: string;
@@ -192,6 +196,7 @@ export type Frozen = Pick<
   | 'questionnaire'
   | 'cover'
   | 'label'
+  | 'overview'
 >;
 
 /**
@@ -241,6 +246,7 @@ export function frozenPart(draft: DraftToFreeze): Frozen {
     letters: draft.letters,
     commitments: draft.commitments,
     ...since(draft),
+    ...(draft.overview && { overview: draft.overview }),
   };
 }
 
@@ -270,7 +276,7 @@ export function draftFingerprint(draft: DraftToFreeze): string {
 
 /** The same for a version already filed: equal when filing again would change nothing. */
 export function frozenFingerprint(frozen: Frozen & Pick<DepositContent, 'summary'>): string {
-  const { answers, figures, pieces, waivers, letters, commitments, summary } = frozen;
+  const { answers, figures, pieces, waivers, letters, commitments, summary, overview = [] } = frozen;
   const part = {
     answers,
     figures,
@@ -279,6 +285,7 @@ export function frozenFingerprint(frozen: Frozen & Pick<DepositContent, 'summary
     letters,
     commitments,
     ...since(frozen),
+    ...(overview.length > 0 && { overview: overviewLines(overview, 'fr') }),
     ...(summary && { summary }),
   };
   return sha256(canonicalJson(part as unknown as Json));

@@ -19,8 +19,28 @@ export function sourceLine(block: AnswerBlock, lang: Lang): string {
 }
 
 /** A caption that was left as proposed follows the reader's language. */
-export function blockTitle({ label }: Embed, block: AnswerBlock, lang: Lang): string {
-  return ['', block.fr.title, block.en.title].includes(label) ? block[lang].title : label;
+export function blockTitle({ label }: Pick<Embed, 'label'>, block: AnswerBlock, lang: Lang): string {
+  const { title, claim = title } = block[lang];
+  return ['', block.fr.title, block.en.title].includes(label) ? claim : label;
+}
+
+/** The line under a block's title, which says what is counted. It may be blank. */
+export function blockCaption(block: AnswerBlock, lang: Lang): string {
+  const { title, claim, caption } = block[lang];
+  const line = claim && caption ? `${title} (${caption})` : claim ? title : (caption ?? '');
+  return line.charAt(0).toUpperCase() + line.slice(1);
+}
+
+/** What stays beside a block whose source is in a note. It may be blank. */
+export function blockCaveat(block: AnswerBlock, lang: Lang): string {
+  const { caption, caveat = '', remark } = block[lang];
+  // A finding that an earlier release counted has its caption and its caveat in one text.
+  return caption === undefined && remark ? remark : caveat;
+}
+
+/** A count that is not on a chart's scale, such as that of all earlier years. It goes under the chart. */
+export function isApart({ value, text }: AnswerBlock[Lang]['items'][number]): boolean {
+  return value === null && /^\d/.test(text);
 }
 
 /** What Totem adds is in French, like the rest of a filed version. */
@@ -32,11 +52,13 @@ export function plainAnswer({ text, blocks }: Omit<RichAnswer, 'images'>): strin
       return literal(`${label || 'Image'} (${id ? pictureName({ id, format: 'jpeg' }) : 'image manquante'})`);
     const block = blocks.find((one) => one.id === id);
     if (!block) return literal(label || id);
-    const items = block.fr.items.map(({ label: name, text: value, note }) =>
-      literal(name + (value && `\u00a0: ${value}`) + (note && ` (${note})`)),
-    );
+    const items = block.fr.items.map(({ label: name, text, note, figures = [] }) => {
+      const value = [text, ...figures.map((one) => `${one.label} ${one.value}`)].filter(Boolean).join(' · ');
+      return literal(name + (value && `\u00a0: ${value}`) + (note && ` (${note})`));
+    });
     return [
       literal(blockTitle(embed, block, 'fr')),
+      ...(block.fr.claim ? [literal(block.fr.title)] : []),
       items.map((item) => `- ${item}`).join('\n'),
       literal(sourceLine(block, 'fr')),
     ].join('\n\n');

@@ -40,10 +40,12 @@ export interface Branding {
   readonly logo: LogoFile | null;
   /** A hash of what the last import said of them and of the cover. */
   readonly importedAs?: string;
+  /** The first page, as the dossier's own site counted it. */
+  readonly overview?: readonly AnswerBlock[];
 }
 
 /** How a version is drawn. */
-export interface Look extends Branding {
+export interface Look extends Omit<Branding, 'overview'> {
   /** JPEGs, each with the hash of its SVG as id. */
   readonly maps: readonly AnswerImage[];
 }
@@ -84,6 +86,7 @@ export function filesOfBlock({ picture, logos = [] }: AnswerBlock): ShownFile[] 
 export interface Illustrated {
   readonly answers: readonly { readonly rich?: RichAnswer }[];
   readonly cover?: Cover;
+  readonly overview?: readonly AnswerBlock[];
 }
 
 export function blocksOf({ answers }: Illustrated): AnswerBlock[] {
@@ -96,7 +99,7 @@ export function filesOf(content: Illustrated): ShownFile[] {
   return [
     ...(content.cover ? [shownFile(content.cover, 'jpeg')] : []),
     ...content.answers.flatMap(({ rich }) => rich?.images ?? []).map((one) => shownFile(one, 'jpeg', one.id)),
-    ...blocksOf(content).flatMap(filesOfBlock),
+    ...[...blocksOf(content), ...(content.overview ?? [])].flatMap(filesOfBlock),
   ];
 }
 
@@ -112,7 +115,11 @@ export function assetsOf({ images, blocks }: RichAnswer): DossierAsset[] {
 export function filesOfAssets(assets: readonly DossierAsset[]): ShownFile[] {
   return assets.flatMap(({ kind, content }) => {
     if (kind === 'block') return filesOfBlock(content);
-    if (kind === 'branding') return content.logo ? shownFile(content.logo, 'png') : [];
+    if (kind === 'branding')
+      return [
+        ...(content.logo ? [shownFile(content.logo, 'png')] : []),
+        ...(content.overview ?? []).flatMap(filesOfBlock),
+      ];
     return shownFile(content, 'jpeg', kind === 'image' ? content.id : undefined);
   });
 }

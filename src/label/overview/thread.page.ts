@@ -11,7 +11,7 @@ import { resolutionWords } from '../commitments/resolution.messages.ts';
 import { actorNames, eventNames } from '../core/messages.ts';
 import { examinerPermissions, labelPermissions } from '../core/permissions.ts';
 import { figureText } from '../dossier/figures/figure.component.tsx';
-import { readFiling } from '../filing/queries.ts';
+import { readWrittenPart } from '../filing/queries.ts';
 import { shownStanding } from '../follow-up/commitment.component.tsx';
 import { followUpWithResolutions } from '../follow-up/queries.ts';
 import type { CandidatureEvent } from '../model/candidature-states.rules.ts';
@@ -81,7 +81,7 @@ async function readableFile(
       figures: cited(deposit.content, (_key, criterion) => `${base}/depots/${version}#frozen-${criterion}`),
     };
   if (!ours || candidature.standing === 'historical') return null;
-  const draft = frozenPart((await readFiling(ctx, candidature)).toFreeze);
+  const draft = frozenPart((await readWrittenPart(ctx, candidature)).toFreeze);
   return { version: null, figures: cited(draft, (key) => `${base}/dossier/chiffres/${key}`) };
 }
 

@@ -16,6 +16,7 @@ import {
   FrozenSupport,
 } from '../filing/deposit-content.component.tsx';
 import { laterVotes } from '../filing/later-votes.component.tsx';
+import { DossierOverview } from '../filing/overview.component.tsx';
 import { territoryAndVotes } from '../filing/territory-and-votes.component.tsx';
 import { modelWords } from '../letters/model/messages.ts';
 import { langOf, textIn } from '../letters/model/rules.ts';
@@ -63,6 +64,7 @@ export async function reviewMaterial(visit: Visit, file: ReviewedFile): Promise<
     wholeKey,
     <Card title={reviewWords.rest[lang]}>
       {!judge && <Governance visit={visit} file={file} />}
+      {deposit && <DossierOverview {...frozen} content={deposit.content} />}
       <FrozenQuestionnaire {...frozen} />
       {deposit && (await territoryAndVotes(visit, candidature.id, withoutSummary(deposit)))}
       {deposit && (await laterVotes(visit, candidature.id, deposit.at))}

@@ -9,7 +9,9 @@ import { draftPicture } from '../dossier/embeds/pictures.page.ts';
 import { FrozenGovernance } from '../dossier/governance/governance.component.tsx';
 import { VersionLabelAndRules } from '../dossier/governance/label-request.component.tsx';
 import { FrozenAnswers, FrozenSupport } from '../filing/deposit-content.component.tsx';
+import { DossierOverview } from '../filing/overview.component.tsx';
 import { readFiling } from '../filing/queries.ts';
+import { blockNotes } from '../model/block-notes.rules.ts';
 import { frozenPart } from '../model/deposit-content.rules.ts';
 import { teamWords } from './messages.ts';
 import { openReading } from './reading-links.actions.ts';
@@ -45,7 +47,13 @@ export const showReading: Screen = async (visit) => {
   const candidature = present(await findCandidature(ctx, link.slug), 'a lent draft exists');
   const { toFreeze } = await readFiling(ctx, candidature);
   const content = frozenPart(toFreeze);
-  const shared = { visit, slug: link.slug, content, reader: 'guest' } as const;
+  const shared = {
+    visit,
+    slug: link.slug,
+    content,
+    reader: 'guest',
+    notes: blockNotes(content, lang),
+  } as const;
   return page(visit, {
     title: w.reading,
     headers,
@@ -56,6 +64,7 @@ export const showReading: Screen = async (visit) => {
     },
     body: (
       <>
+        <DossierOverview {...shared} images={`/lectures/${secret}/images`} />
         <VersionLabelAndRules lang={lang} call={candidature.call.content} content={content} />
         <FrozenAnswers {...shared} images={`/lectures/${secret}/images`} call={candidature.call.content} />
         <FrozenSupport {...shared} />

@@ -33,6 +33,8 @@ interface ChartValue {
   readonly note: string;
   /** The true value may be higher. */
   readonly isMinimum?: boolean;
+  /** It stands for several groups, for an unknown one, or for a year that is not whole. No title quotes it. */
+  readonly isPartial?: boolean;
 }
 
 export interface Chart {
@@ -95,7 +97,14 @@ function barCharts({ board, leading, lang, href }: Props): Chart[] {
         hasUsualNote: ownNote === undefined,
         note,
         height: barsHeight(bars),
-        values: () => bars.map(({ label, text, count }) => ({ label, text, value: count, note: '' })),
+        values: () =>
+          bars.map(({ key, label, text, count, unknown }) => ({
+            label,
+            text,
+            value: count,
+            note: '',
+            isPartial: unknown || key === 'others',
+          })),
         draw: (at) => <BarBlock {...at} title={title} note={note} bars={bars} />,
       };
     });
@@ -264,6 +273,7 @@ function indicatorValues(board: Board, indicator: Indicator, lang: Lang): ChartV
       text: sumShort(sum, indicator.measure, lang),
       // Few companies raise funds in a year, and an own indicator may concern few organisations.
       isMinimum: isPartialTotal(total, isFunds || type === null ? 0 : coverageBase(board, total)),
+      isPartial: expected !== undefined,
       value: Number(sum),
       note: expected === undefined ? covered : `${covered}, ${w.incompleteYear}`,
     };

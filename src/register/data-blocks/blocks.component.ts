@@ -28,6 +28,7 @@ import type { Indicator } from '../model/indicator.rules.ts';
 import { localActors } from '../model/local-filter.rules.ts';
 import { localRows } from '../places/local-rows.queries.ts';
 import { headlineFigures, type LargeFigure } from '../profile/headline-figures.component.tsx';
+import { type ClaimedValue, foundedClaim, latestYearClaim, leaderClaim } from './claims.rules.ts';
 import { findingBlock, findingChoices } from './finding.component.ts';
 import { blockWords } from './messages.ts';
 import { type PictureId, pictureSvg, territoryPicture } from './pictures.component.ts';
@@ -48,7 +49,9 @@ export async function directoryBlockChoices(reader: Ctx, lang: Lang): Promise<Bl
   const ctx = publicReader(reader);
   const charts = (await localRows(ctx)).length === 0 ? [] : (await readCharts(ctx))[lang];
   return [
-    ...(['figures', 'map', 'landscape', 'links'] as const).map((id) => ({ id, label: blockWords[id][lang] })),
+    ...(['figures', 'map'] as const).map((id) => ({ id, label: blockWords[id][lang] })),
+    // Their own title says what they show.
+    ...(['landscape', 'links'] as const).map((id) => ({ id, label: blockWords[id][lang], caption: '' })),
     ...charts
       .filter((chart) => chart.values().length > 1)
       .map((chart) => ({ id: chartId(chart), label: chartTitle(chart, lang) })),
@@ -81,6 +84,7 @@ function blockOf(
   const sources = [...new Set(totals.flatMap((one) => one.sources))];
   const others = sources.splice(sourcesMax).length;
   const whole = (lang: Lang): BlockTexts => ({
+    ...(population && { caption: population[lang] }),
     ...texts(lang),
     perimeter: perimeterName(perimeter)[lang] + (population ? ` (${population[lang]})` : ''),
     source: [blockWords.directory[lang], ...sources, others > 0 && dashboardWords.otherGroups[lang](others)]
@@ -160,10 +164,13 @@ async function mapBlock(ctx: Ctx, measured: DirectoryMeasure): Promise<Directory
   const texts = (lang: Lang): OwnTexts => {
     const w = inLang(blockWords, lang);
     const coverage = w.onMap(formatNumber(picture.shown, lang), formatNumber(all, lang));
+    const largest = listed.map(({ name, count }) => countItem(name, count, lang));
+    const claim = leaderClaim(largest, 'companies', lang);
     return {
       title: w.map,
+      ...(claim && { claim }),
       items: [
-        ...listed.map(({ name, count }) => countItem(name, count, lang)),
+        ...largest,
         countItem(w.otherTowns, others, lang),
         countItem(w.unknownTown, all - towns.length, lang),
       ].filter(({ text }) => text !== '0'),
@@ -209,6 +216,16 @@ function chartTitle({ title, indicator, isGrouping }: Chart, lang: Lang): string
   return isGrouping ? blockWords.organisations[lang](title) : title;
 }
 
+function chartClaim(chart: Chart, values: readonly ClaimedValue[], lang: Lang): string | undefined {
+  if (chart.indicator) return latestYearClaim(chart.title, values, lang);
+  if (chart.key === 'creations') return foundedClaim(values, lang);
+  return leaderClaim(values, chart.isGrouping ? 'organisations' : 'companies', lang);
+}
+
+function sentence(words: string): string {
+  return `${words.charAt(0).toUpperCase()}${words.slice(1)}.`;
+}
+
 async function chartBlock(ctx: Ctx, measured: DirectoryMeasure, id: string): Promise<DirectoryBlock | null> {
   const charts = await readCharts(ctx);
   const [fr, en] = [charts.fr, charts.en].map((all) => all.find((one) => chartId(one) === id));
@@ -217,23 +234,28 @@ async function chartBlock(ctx: Ctx, measured: DirectoryMeasure, id: string): Pro
   const texts = (lang: Lang): OwnTexts => {
     const chart = { fr, en }[lang];
     const note = chart.hasUsualNote ? '' : ` (${chart.note})`;
+    const values = chart
+      .values()
+      .map(({ isMinimum, ...one }) => ({ ...one, text: valueText(one.text, isMinimum, lang) }));
+    const claim = chartClaim(chart, values, lang);
     return {
       title: chartTitle(chart, lang),
-      items: chart
-        .values()
-        .map(({ isMinimum, ...one }) => ({ ...one, text: valueText(one.text, isMinimum, lang) })),
+      ...(claim && { claim }),
+      ...(!chart.indicator && !chart.hasUsualNote && { caveat: sentence(chart.note) }),
+      items: values.map(({ isPartial, ...item }) => item),
       definition: chart.indicator
         ? definitionOf(chart.indicator, lang)
         : blockWords.organisationsDefinition[lang] + note,
     };
   };
-  return blockOf(
+  const block = blockOf(
     'chart',
     measured,
     totals.map(quoted),
     texts,
     fr.isGrouping ? blockWords.withClosed : undefined,
   );
+  return block && { ...block, shape: fr.indicator || fr.key === 'creations' ? 'columns' : 'bars' };
 }
 
 /** A block of outcomes names its first year, which then stays the same as time passes. */

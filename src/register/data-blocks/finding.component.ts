@@ -3,7 +3,7 @@ import type { Lang } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { bareSvg } from '#kit/http/svg-file.tsx';
-import { sentenceOf } from '../finding-model/finding.rules.ts';
+import { type Finding, sentenceOf } from '../finding-model/finding.rules.ts';
 import { datedSource, itemsOf, remarkText } from '../finding-model/shown.rules.ts';
 import { findingSketch } from '../finding-model/sketch.component.tsx';
 import { findingWords } from '../findings/messages.ts';
@@ -19,10 +19,8 @@ export async function findingChoices(ctx: Ctx, lang: Lang): Promise<BlockChoice[
   }));
 }
 
-/** Null unless it is kept and still holds. */
-export async function findingBlock(ctx: Ctx, id: string): Promise<DirectoryBlock | null> {
-  const finding = await keptFinding(ctx, id.slice(findingPrefix.length));
-  if (!finding) return null;
+/** Without a picture file: its reader draws it from its shape. */
+export function findingChart(finding: Finding, today: string): DirectoryBlock {
   const { picture, note } = finding;
   // A block's date is a day. A list that has only a month or a year gives it with its name.
   const isDay = /^\d{4}-\d\d-\d\d$/.test(note.day);
@@ -33,20 +31,34 @@ export async function findingBlock(ctx: Ctx, id: string): Promise<DirectoryBlock
       text: one.text[lang],
       value: one.value,
       note: one.note?.[lang] ?? '',
+      ...(one.isHighlighted && { isHighlighted: true }),
     })),
+    caption: finding.caption[lang],
+    ...(finding.caveat && { caveat: finding.caveat[lang] }),
     remark: remarkText(finding, lang),
     definition: note.definition[lang],
     perimeter: note.perimeter[lang],
     source: isDay ? note.source[lang] : datedSource(finding, lang),
   });
-  const svgIn = (lang: Lang): string =>
-    bareSvg({ lang, title: sentenceOf(finding, lang), ...findingSketch(picture, lang) });
   return {
-    kind: 'map',
-    isWide: true,
-    day: isDay ? note.day : civilDay(ctx.now()),
+    kind: 'chart',
+    shape: picture.kind,
+    day: isDay ? note.day : today,
     fr: texts('fr'),
     en: texts('en'),
+  };
+}
+
+/** Null unless it is kept and still holds. */
+export async function findingBlock(ctx: Ctx, id: string): Promise<DirectoryBlock | null> {
+  const finding = await keptFinding(ctx, id.slice(findingPrefix.length));
+  if (!finding) return null;
+  const svgIn = (lang: Lang): string =>
+    bareSvg({ lang, title: sentenceOf(finding, lang), ...findingSketch(finding.picture, lang) });
+  return {
+    ...findingChart(finding, civilDay(ctx.now())),
+    kind: 'map',
+    isWide: true,
     svg: svgIn('fr'),
     svgEn: svgIn('en'),
   };

@@ -70,11 +70,13 @@ function titleOf(landscape: Landscape, hasLayers: boolean): string {
   return `${counted(landscape.total, 'fr', 'organisation')}, dont ${largest.count} dans le secteur «\u00a0${largest.label.fr}\u00a0»`;
 }
 
-export async function readLeaders(reader: Ctx): Promise<Leaders> {
+/** `ranked` are all the active organisations, the leading ones first. */
+export async function readRanking(
+  reader: Ctx,
+): Promise<Pick<Leaders, 'hasChampions' | 'companies'> & { ranked: ActorName[]; perimeter: Said }> {
   const ctx = publicReader(reader);
   const day = civilDay(ctx.now());
   const champions = await championSlugs(ctx);
-  const landscape = await readLandscape(ctx, localActors);
   const { raised } = await sortableFigures(ctx);
   const [selected, local] = [new Set(champions), new Set((await localRows(ctx)).map((row) => row.slug))];
   const rows = (await listedRows(ctx)).filter(
@@ -86,6 +88,14 @@ export async function readLeaders(reader: Ctx): Promise<Leaders> {
       ? ranked.filter((row) => selected.has(row.slug))
       : ranked.filter((row) => !isSupport(row.kind) && raised.get(row.rank)).slice(0, fundedMax);
   const perimeter = perimeterName((await measureTerritory(ctx, day)).perimeter);
+  return { ranked, perimeter, hasChampions: selected.size > 0, companies: companies.map((row) => row.slug) };
+}
+
+export async function readLeaders(reader: Ctx): Promise<Leaders> {
+  const ctx = publicReader(reader);
+  const day = civilDay(ctx.now());
+  const landscape = await readLandscape(ctx, localActors);
+  const { ranked, perimeter, hasChampions, companies } = await readRanking(ctx);
   const hasLayers = landscape.bands.some(({ key }) => key !== 'support' && key !== unknownValue);
   return {
     title: titleOf(landscape, hasLayers),
@@ -100,7 +110,7 @@ export async function readLeaders(reader: Ctx): Promise<Leaders> {
       ({ label, boxes }) =>
         `${label.fr}\u00a0: ${boxes.map((box) => `${box.label.fr} (${box.count})`).join(', ')}`,
     ),
-    hasChampions: selected.size > 0,
-    companies: companies.map((row) => row.slug),
+    hasChampions,
+    companies,
   };
 }

@@ -7,6 +7,9 @@ export interface BlockItem {
   /** The length of its bar. Null where it is unknown, or has no bar. */
   readonly value: number | null;
   readonly note: string;
+  readonly isHighlighted?: boolean | undefined;
+  /** A champion's public funds and headcount. */
+  readonly figures?: readonly { readonly value: string; readonly label: string }[] | undefined;
   /** What it counts, where a dossier can present the same count as a figure. */
   readonly counts?: 'companies' | 'jobs' | 'startups' | 'actors';
   /** The page of this site that lists what it counts. */
@@ -16,7 +19,13 @@ export interface BlockItem {
 /** In one language. */
 export interface BlockTexts {
   readonly title: string;
+  /** What its values show, in a sentence. It heads the block, and `title` then comes under it. */
+  readonly claim?: string | undefined;
   readonly items: readonly BlockItem[];
+  /** What its values count, in one line. */
+  readonly caption?: string | undefined;
+  /** What changes their meaning. It stays beside them when the source is in a note. */
+  readonly caveat?: string | undefined;
   /** What must be read with its values. It is printed before its source. */
   readonly remark?: string | undefined;
   readonly definition: string;
@@ -30,6 +39,8 @@ export interface DirectoryBlock {
   readonly day: string;
   readonly fr: BlockTexts;
   readonly en: BlockTexts;
+  /** How its items are drawn. `columns` are dates, from the earliest; `dots` are a count, then its total. */
+  readonly shape?: 'bars' | 'columns' | 'steps' | 'dots' | undefined;
   /** Of a map. Its discs are in `currentColor`. */
   readonly svg?: string;
   /** Of a map whose words differ in English. */

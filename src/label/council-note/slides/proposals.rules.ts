@@ -2,19 +2,19 @@
 import { type Champion, shortened } from '#champions/public.ts';
 import { counted } from '#kit/base/grammar.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
-import type { Slide, SlideFigure, SlideName, SlideOf } from '#kit/pdf/slides.ts';
+import type { Slide, SlideName, SlideOf } from '#kit/pdf/slides.ts';
 import {
   datedSource,
   dotsOf,
   type Finding,
   findingPrefix,
-  headlineText,
   monogramOf,
   remarkText,
   sectorsOf,
   sentenceOf,
   summaryIn,
 } from '#register/public.ts';
+import { championFigures } from '../../dossier/embeds/champions.rules.ts';
 
 export interface Proposal {
   readonly key: string;
@@ -79,15 +79,6 @@ export function findingProposal(finding: Finding): Proposal {
     isHighlighted,
   }));
   return proposal({ ...words, kind: 'chart', isUpright: picture.kind === 'columns', items });
-}
-
-/** Its public funds raised and headcount, where they are known. */
-export function championFigures({ headlines }: Champion): SlideFigure[] {
-  return [headlines.round, headlines.headcount].flatMap((headline) => {
-    const { label, value } = headlineText(headline, 'fr');
-    const date = headline.type === 'round' ? '' : ` ${headline.facts[0]?.date.slice(0, 4) ?? ''}`;
-    return headline.quantity === null || value === null ? [] : { value, label: label.toLowerCase() + date };
-  });
 }
 
 interface ChampionsContext {

@@ -5,10 +5,10 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { formerNames, listedRows } from '#register/public.ts';
+import { championFigures } from '../../dossier/embeds/champions.rules.ts';
 import { directoryReader } from '../../dossier/figures/counts.queries.ts';
 import { readSupporters } from '../../letters/supporters/queries.ts';
 import type { Plan } from './plan.rules.ts';
-import { championFigures } from './proposals.rules.ts';
 
 export async function readPlan(db: ReadDb, candidatureId: string): Promise<Plan> {
   const { rows } = await sql<{

@@ -3,6 +3,7 @@ import { markdownHtml } from '#kit/formats/markdown.ts';
 import type { Embed } from '#kit/formats/rich-text.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { RichText } from '#kit/ui/rich-text/rich-text.tsx';
+import type { BlockNotes } from '../../model/block-notes.rules.ts';
 import type { RichAnswer } from '../../model/rich-answer.rules.ts';
 import { blockTitle } from '../../model/rich-answer-text.rules.ts';
 import { BlockContent } from '../embeds/block.component.tsx';
@@ -20,10 +21,12 @@ interface Props {
   /** The path below which this reader finds the dossier's pictures, such as `draftImages`. */
   readonly images: string;
   readonly topHeading: number;
+  /** Without them, each data block gives its own source. */
+  readonly notes?: BlockNotes | undefined;
 }
 
 /** An answer with its tables, pictures and data. */
-export function AnswerText({ visit, answer: { text, rich }, images, topHeading }: Props): VNode {
+export function AnswerText({ visit, answer: { text, rich }, images, topHeading, notes }: Props): VNode {
   if (!rich)
     return <div class="prose" dangerouslySetInnerHTML={{ __html: markdownHtml(text, { topHeading }) }} />;
   const drawOther = (embed: Embed): VNode => {
@@ -32,7 +35,7 @@ export function AnswerText({ visit, answer: { text, rich }, images, topHeading }
     return (
       <figure class="answer-data">
         <figcaption>{blockTitle(embed, block, visit.lang)}</figcaption>
-        <BlockContent visit={visit} block={block} images={images} />
+        <BlockContent visit={visit} block={block} images={images} notes={notes} />
       </figure>
     );
   };

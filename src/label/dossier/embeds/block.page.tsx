@@ -25,7 +25,7 @@ export const showBlock: Screen = async (visit) => {
     heading: {},
     body: (
       <div data-block-content>
-        {block && <strong>{block[lang].title}</strong>}
+        {block && <strong>{block[lang].claim ?? block[lang].title}</strong>}
         {block ? (
           <BlockContent visit={visit} block={block} images={draftImages(candidature.slug)} />
         ) : (

@@ -1,58 +1,97 @@
-import { findCohort, listCohorts, shortened } from '#champions/public.ts';
+import { type Champion, listCohorts, readChampions, shortened } from '#champions/public.ts';
+import { counted } from '#kit/base/grammar.ts';
 import type { Lang } from '#kit/base/i18n.ts';
-import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { actorLogos, listedActors, sectorsOf, summaryIn } from '#register/public.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { readRanking } from '#register/parts.tsx';
+import { sectorsOf, summaryIn } from '#register/public.ts';
 import type { AnswerBlock } from '../../model/rich-answer.rules.ts';
+import { championFigures } from './champions.rules.ts';
 
 export const championsId = 'champions';
 
 export const championsWords = {
   title: { fr: 'Les champions du territoire', en: 'The territory’s champions' },
-  definition: {
-    fr: (shown: number, all: number) =>
-      `Entreprises de la dernière sélection publiée, par ordre alphabétique : ${shown} sur ${all}.`,
-    en: (shown: number, all: number) =>
-      `Companies of the latest published selection, in alphabetical order: ${shown} out of ${all}.`,
+  claim: {
+    fr: (count: number) => `Le territoire compte ${counted(count, 'fr', 'champion')}`,
+    en: (count: number) => `The territory has ${counted(count, 'en', 'champion')}`,
   },
+  funded: { fr: 'Les entreprises qui ont levé le plus de fonds', en: 'The companies that raised the most' },
+  order: { fr: 'dans l’ordre des fonds levés', en: 'in order of funds raised' },
+  first: {
+    fr: (shown: number, all: number) => `les ${shown} premières entreprises sur ${all}`,
+    en: (shown: number, all: number) => `the first ${shown} companies out of ${all}`,
+  },
+  selected: {
+    fr: 'Entreprises de la dernière sélection publiée.',
+    en: 'Companies of the latest published selection.',
+  },
+  listed: { fr: 'Entreprises de l’annuaire.', en: 'Companies of the directory.' },
+  method: {
+    fr: 'Elles sont en activité et leur fiche est publique. Elles sont classées par le total public des fonds levés depuis leur création, puis par leur dernier effectif public.',
+    en: 'They are active and have a public profile. They are ranked by the public total raised since their founding, then by their latest public headcount.',
+  },
+  directory: { fr: 'Annuaire du territoire', en: 'The territory’s directory' },
 } as const;
 
-const cardsMax = 60;
-const summaryMax = 130;
+const [cardsMax, summaryMax, sourcesMax] = [60, 130, 4];
 
-/** The members of the territory's latest published cohort that have a public profile. */
-export async function championsBlock(ctx: Ctx): Promise<AnswerBlock | null> {
-  const cohorts = hasArea(ctx, 'champions') ? await listCohorts(ctx) : [];
-  const latest = cohorts.find((one) => one.owner.id === ctx.territory?.id);
-  const cohort = latest && (await findCohort(ctx, latest.slug));
-  if (!cohort || cohort.members.length === 0) return null;
-  const slugs = cohort.members.slice(0, cardsMax).map((one) => one.slug);
-  const actors = await listedActors(ctx, slugs);
-  const logos = await actorLogos(ctx, slugs);
-  const texts = (lang: Lang): AnswerBlock[Lang] => ({
-    title: championsWords.title[lang],
-    items: actors.map((actor) => ({
-      label: actor.name,
-      text: [sectorsOf(actor)[0]?.name[lang], actor.commune].filter(Boolean).join(' · '),
-      value: null,
-      note: shortened((summaryIn(actor, lang)?.text ?? '').replace(/\s+/g, ' '), summaryMax),
-    })),
-    definition: championsWords.definition[lang](
-      actors.length,
-      Math.max(cohort.selected, cohort.members.length),
-    ),
-    perimeter: cohort.owner.name,
-    source: cohort.title[lang],
-  });
+function itemOf(champion: Champion, lang: Lang): AnswerBlock[Lang]['items'][number] {
+  const { actor } = champion;
   return {
-    id: championsId,
-    kind: 'champions',
-    day: cohort.asOf,
-    fr: texts('fr'),
-    en: texts('en'),
-    logos: actors.map(({ slug }) => {
-      const logo = logos.get(slug);
-      return logo ? { sha256: logo.sha256 } : null;
-    }),
+    label: actor.name,
+    text: [sectorsOf(actor)[0]?.name[lang], actor.commune].filter(Boolean).join(' · '),
+    value: null,
+    note: shortened((summaryIn(actor, lang)?.text ?? '').replace(/\s+/g, ' '), summaryMax),
+    figures: championFigures(champion, lang),
   };
+}
+
+function sourcesOf(champions: readonly Champion[]): string[] {
+  const figures = champions
+    .flatMap(({ headlines }) => [headlines.round, headlines.headcount])
+    .flatMap(({ stated, facts }) => [...(stated ? [stated] : []), ...facts]);
+  return [...new Set(figures.map(({ source }) => source.title))].sort().slice(0, sourcesMax);
+}
+
+/** The first `most` champions by rank, as the public sees them. Without a published selection, the best-funded companies. */
+export async function leadersBlock(
+  reader: Ctx,
+  most: number,
+): Promise<{ block: AnswerBlock; hasChampions: boolean } | null> {
+  const ctx = { ...reader, seesTeamOnly: false };
+  const day = civilDay(ctx.now());
+  const { companies, hasChampions, perimeter } = await readRanking(ctx);
+  const slugs = companies.slice(0, most);
+  const read = new Map((await readChampions(ctx, slugs, day)).map((one) => [one.actor.slug, one]));
+  const champions = slugs.flatMap((slug) => read.get(slug) ?? []);
+  if (champions.length === 0) return null;
+  const cohort = hasChampions
+    ? (await listCohorts(ctx)).find((one) => one.owner.id === ctx.territory?.id)
+    : null;
+  const w = championsWords;
+  const isRanked = champions.some(({ headlines }) => headlines.round.quantity !== null);
+  const isCut = hasChampions && champions.length < companies.length;
+  const texts = (lang: Lang): AnswerBlock[Lang] => ({
+    title: (hasChampions ? w.title : w.funded)[lang],
+    ...(hasChampions && { claim: w.claim[lang](companies.length) }),
+    caption: [isCut && w.first[lang](champions.length, companies.length), isRanked && w.order[lang]]
+      .filter(Boolean)
+      .join(', '),
+    items: champions.map((one) => itemOf(one, lang)),
+    definition: `${(hasChampions ? w.selected : w.listed)[lang]} ${w.method[lang]}`,
+    perimeter: cohort?.owner.name ?? perimeter[lang],
+    source: [cohort?.title[lang] ?? w.directory[lang], ...sourcesOf(champions)].join(' · '),
+  });
+  const logos = champions.map(({ logo }) => (logo ? { sha256: logo.sha256 } : null));
+  return {
+    hasChampions,
+    block: { id: championsId, kind: 'champions', day, fr: texts('fr'), en: texts('en'), logos },
+  };
+}
+
+/** Null until the territory has published a selection. */
+export async function championsBlock(ctx: Ctx): Promise<AnswerBlock | null> {
+  const leaders = await leadersBlock(ctx, cardsMax);
+  return leaders?.hasChampions ? leaders.block : null;
 }

@@ -9,6 +9,7 @@ import type { Candidature } from '../../candidatures/queries.ts';
 import {
   type AnswerBlock,
   type AnswerImage,
+  type Branding,
   blocksOf,
   type Look,
   logoSize,
@@ -41,7 +42,7 @@ export async function drawLook(
   };
   const own = identity.territoryId === candidature.organisationId ? identity : null;
   const logo = own?.logo?.split('/').at(-1);
-  const branding = brandingAmong(await readAssets(ctx, candidature.id)) ?? {
+  const { overview, ...branding }: Branding = brandingAmong(await readAssets(ctx, candidature.id)) ?? {
     colour: own?.colour ?? null,
     logo: logo ? await make(await logoBytes(ctx, logo), { ...logoSize, trim: true }) : null,
   };

@@ -13,6 +13,7 @@ import { readAnswers } from '../draft.queries.ts';
 import { findPreviewPicture } from '../word/queries.ts';
 import { addPicture } from './actions.ts';
 import { championsId } from './champions.queries.ts';
+import { readOverview } from './overview.queries.ts';
 import { readAssets } from './queries.ts';
 import { findBlock } from './resolve.queries.ts';
 
@@ -51,9 +52,10 @@ export async function draftPicture(
   const files = filesOfAssets(
     assets.filter(({ kind, content }) => !('id' in content) || isShown(kind, content.id)),
   );
-  if (files.some(({ id }) => id === params['image']) || !isShown('block', championsId))
-    return pictureResponse(visit, files);
-  return pictureResponse(visit, filesOfBlock(found(await findBlock(ctx, candidature, [], championsId))));
+  if (files.some(({ id }) => id === params['image'])) return pictureResponse(visit, files);
+  const champions = isShown('block', championsId) ? await findBlock(ctx, candidature, [], championsId) : null;
+  const blocks = [...(champions ? [champions] : []), ...(await readOverview(ctx, candidature))];
+  return pictureResponse(visit, blocks.flatMap(filesOfBlock));
 }
 
 export const showDraftPicture: Screen = async (visit) => {

@@ -1,0 +1,15 @@
+import type { Champion } from '#champions/public.ts';
+import type { Lang } from '#kit/base/i18n.ts';
+import { headlineText } from '#register/public.ts';
+
+/** Its public funds raised and headcount, where they are known. */
+export function championFigures(
+  { headlines }: Champion,
+  lang: Lang = 'fr',
+): { value: string; label: string }[] {
+  return [headlines.round, headlines.headcount].flatMap((headline) => {
+    const { label, value } = headlineText(headline, lang);
+    const date = headline.type === 'round' ? '' : ` ${headline.facts[0]?.date.slice(0, 4) ?? ''}`;
+    return headline.quantity === null || value === null ? [] : { value, label: label.toLowerCase() + date };
+  });
+}
