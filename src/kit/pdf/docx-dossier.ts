@@ -32,14 +32,16 @@ import { settable } from './pdf-text.ts';
 import { laidOut } from './rich-text-blocks.ts';
 
 export function packDossier(dossier: Dossier, letterhead: Letterhead | null): Promise<Uint8Array> {
-  const all = [...firstPageBlocks(dossier), ...dossier.opening, ...dossier.blocks];
+  const first = firstPageBlocks(dossier);
+  const all = [...first, ...dossier.opening, ...dossier.blocks];
   const isMarked = !dossier.issuedBefore09;
-  const blocks = laidOut(all, dossier.issuedBefore09).flatMap((block, rank) =>
+  const parts = laidOut(all, dossier.issuedBefore09).map((block, rank) =>
     isMarked ? markedBlocks(block, markAt(all, rank)) : docxBlocks(block),
   );
+  const [blocks, contentsAfter] = [parts.flat(), parts.slice(0, first.length).flat().length];
   const subtitle = `${dossier.subtitle}\n${dossier.coverText}`;
   return packDocx(
-    { ...dossier, subtitle, blocks, font: 'Calibri', files: pictureFiles(dossier), isMarked },
+    { ...dossier, subtitle, blocks, contentsAfter, font: 'Calibri', files: pictureFiles(dossier), isMarked },
     letterhead,
   );
 }

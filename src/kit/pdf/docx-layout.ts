@@ -52,6 +52,8 @@ type DocxDocument = Omit<PdfDocument, 'blocks'> & {
   readonly coverPicture?: Picture | null;
   /** It has the boundaries of `docx-marks.ts`. */
   readonly isMarked?: boolean;
+  /** How many blocks come before the contents. They start a page. */
+  readonly contentsAfter?: number;
 };
 /** With `isNested`, a numbered list takes its level in Word, and not only its indent. */
 export type DocxNode = MarkdownNode & { readonly isNested?: true };
@@ -77,19 +79,19 @@ function wordColours({ colour }: DocxDocument): DocumentColours {
 export async function packDocx(document: DocxDocument, letterhead: Letterhead | null): Promise<Uint8Array> {
   const numberings: Numberings = [];
   const colours = wordColours(document);
-  const children = [
-    ...(document.cover ? coverParts(document, colours) : titleParts(document)),
-    ...contentsParts(document, colours),
-    ...document.blocks.flatMap((block, rank) => {
-      if (block.kind === 'parts') return block.make(colours, numberings);
-      if (block.kind === 'profiles') return profileTable(block.items, colours);
-      if (block.kind === 'picture') return pictureParts(block.picture, 300);
-      if (block.kind === 'map') return mapParts(block);
-      return document.contents !== undefined && isChapter(block)
-        ? chapterHeading(block.text, rank, colours)
-        : partsOf(block, numberings, colours);
-    }),
-  ];
+  const { blocks, contentsAfter = 0 } = document;
+  const front = document.cover ? coverParts(document, colours) : titleParts(document);
+  const contents = contentsParts(document, colours);
+  const body = blocks.map((block, rank) => {
+    if (block.kind === 'parts') return block.make(colours, numberings);
+    if (block.kind === 'profiles') return profileTable(block.items, colours);
+    if (block.kind === 'picture') return pictureParts(block.picture, 300);
+    if (block.kind === 'map') return mapParts(block);
+    return document.contents !== undefined && isChapter(block)
+      ? [chapterHeading(block.text, rank, colours, rank < contentsAfter)]
+      : partsOf(block, numberings, colours);
+  });
+  const children = [...front, ...body.toSpliced(contentsAfter, 0, contents).flat()];
   const running = [
     ...runs(letterhead?.name ?? '', small),
     ...(document.status ? runs(` – ${document.status}`, { ...small, ...stamp }) : []),
@@ -161,9 +163,15 @@ function isChapter(block: DocxBlock): block is Extract<PdfBlock, { kind: 'headin
   return block.kind === 'heading' && block.level === 1;
 }
 
-function chapterHeading(text: string, rank: number, colours: DocumentColours): Paragraph {
+function chapterHeading(
+  text: string,
+  rank: number,
+  colours: DocumentColours,
+  startsPage: boolean,
+): Paragraph {
   return new Paragraph({
     heading: 'Heading1',
+    ...(startsPage && { pageBreakBefore: true }),
     spacing: { before: 480, after: 160 },
     border: { bottom: { style: 'single', size: 8, color: colours.bar, space: 4 } },
     children: [new Bookmark({ id: `chapter${rank}`, children: runs(text) })],

@@ -88,8 +88,8 @@
 #let ranking(items, is-brief: false) = {
   let subject(each) = each.label.replace(regex("\\s\\d{4}$"), "")
   let subjects = items.map(item => item.figures.map(subject)).flatten().dedup()
-  let side = if is-brief { 0.85cm } else { 1.1cm }
-  set par(leading: 0.35em, spacing: 0.15cm)
+  let side = if is-brief { 0.85cm } else { 1cm }
+  set par(leading: 0.35em, spacing: 0.18cm)
   for (rank, item) in items.enumerate(start: 1) {
     let name = {
       par([#text(size: 11.5pt, weight: "bold", item.name) #h(3pt) #text(size: 9pt, fill: deep, item.detail)])
@@ -100,22 +100,25 @@
       let found = item.figures.find(each => subject(each) == one)
       if found != none { align(right, company-figure(found)) }
     })
-    block(breakable: false, width: 100%, spacing: 0pt, inset: (y: if is-brief { 0.14cm } else { 0.2cm }), stroke: (top: 0.6pt + line-colour), grid(
+    block(breakable: false, width: 100%, spacing: 0pt, inset: (y: if is-brief { 0.16cm } else { 0.22cm }), stroke: (top: 0.6pt + line-colour), grid(
       columns: (if subjects.len() > 0 { 0.45cm } else { 0pt }, side, 1fr, ..subjects.map(_ => 2.5cm)), column-gutter: 0.25cm, align: horizon,
       if item.figures.len() > 0 { par(text(weight: "bold", fill: soft, str(rank))) }, company-tile(item, side), name, ..figures,
     ))
   }
 }
 
-// The title, the line that says what is counted, the content, then the caveat.
-#let noted-data(it, body, size: 13pt, is-narrow: false) = {
+// The title, and the line that says what is counted.
+#let noted-head(it, is-narrow) = {
   let (caption, number) = it.noted
   let mark = if number != none { h(1.5pt, weak: true); link(note-label(number), text(size: 8pt, weight: "regular", fill: soft, "\u{a0}[" + str(number) + "]")) }
-  block(sticky: true, above: 0pt, below: 0.32cm, {
-    set par(leading: 0.38em, spacing: 0.24cm)
-    par(text(size: size, weight: "bold", fill: deep, it.title) + if caption == "" { mark })
-    if caption != "" { par(text(size: if is-narrow { 8pt } else { 9pt }, fill: soft, caption) + mark) }
-  })
+  set par(leading: 0.38em, spacing: 0.26cm)
+  par(text(size: if is-narrow { 11.5pt } else { 13pt }, weight: "bold", fill: deep, it.title) + if caption == "" { mark })
+  if caption != "" { par(text(size: if is-narrow { 8pt } else { 9pt }, fill: soft, caption) + mark) }
+}
+
+// Neighbours share `head-height`, so that their drawings start together.
+#let noted-data(it, body, is-narrow: false, head-height: auto) = {
+  block(sticky: true, above: 0pt, below: 0.35cm, height: head-height, noted-head(it, is-narrow))
   body
   if it.source != "" {
     block(above: 0.32cm, stroke: (left: 2pt + own), inset: (left: 5pt, y: 1.5pt), small((it.source,), size: if is-narrow { 8pt } else { 9pt }, fill: ink))

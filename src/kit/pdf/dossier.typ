@@ -118,6 +118,7 @@
 })
 
 #let draw(it) = {
+  if "firstPage" in data and it.kind == "heading" and it.level == 1 { place.flush() }
   let sticky = data.keepsTogether and "sticky" in it
   if sticky and it.kind == "runs" { block(sticky: true, draw-text(it)) } else { draw-text(it) }
   if it.kind in ("paragraph", "note") { paragraphs(it.text, sticky: sticky) }
@@ -138,7 +139,11 @@
   if it.kind == "numberedNotes" { numbered-notes(it.notes) }
   if it.kind == "data" and "noted" in it {
     let is-long = it.blocks.any(each => each.at("items", default: ()).len() > if each.kind == "drawing" { 16 } else { 6 })
-    block(breakable: is-long, above: 0.8cm, below: 0.8cm, width: 100%, noted-data(it, for each in it.blocks { draw(each) }))
+    let whole = block(breakable: is-long, above: 0.8cm, below: 0.8cm, width: 100%, noted-data(it, for each in it.blocks { draw(each) }))
+    // A picture as wide as the page is tall. It goes to the top or the foot of a page, and the text fills the rest.
+    if it.blocks.any(each => each.kind == "map" and each.places.len() == 0) {
+      place(auto, float: true, clearance: 0.8cm, align(left, whole))
+    } else { whole }
   }
   if it.kind == "data" and "noted" not in it {
     let is-long = it.blocks.any(each => each.at("items", default: ()).len() > 6)
@@ -168,10 +173,13 @@
         if one.kind == "ranking" { ranking(one.items, is-brief: true) } else if one.kind == "figures" { cards(one.items, in-one-row: true) } else { draw(one) }
       }))
     } else if each == drawings.first() {
-      block(spacing: 0.6cm, grid(
-        columns: (1fr,) * drawings.len(), gutter: 0.2cm, fill: wash.lighten(35%), inset: 0.35cm,
-        ..drawings.map(one => noted-data(one, drawing(one.blocks.first(), is-narrow: is-narrow), size: if is-narrow { 11.5pt } else { 13pt }, is-narrow: is-narrow)),
-      ))
+      block(spacing: 0.7cm, layout(room => {
+        let (gutter, inset) = (0.2cm, 0.35cm)
+        let width = (room.width + gutter) / drawings.len() - gutter - 2 * inset
+        let height = calc.max(..drawings.map(one => measure(noted-head(one, is-narrow), width: width).height))
+        let card(one) = noted-data(one, drawing(one.blocks.first(), is-narrow: is-narrow), is-narrow: is-narrow, head-height: height)
+        grid(columns: (1fr,) * drawings.len(), gutter: gutter, fill: wash.lighten(35%), inset: inset, ..drawings.map(card))
+      }))
     }
   }
 }
@@ -207,6 +215,6 @@
 // The first chapters share a page with the contents.
 #for it in data.opening { set text(lang: it.at("lang", default: data.lang)); draw(it) }
 #contents()
-#pagebreak(weak: true)
+#if "firstPage" not in data or data.firstPage.blocks.len() == 0 { pagebreak(weak: true) }
 #let blocks = if data.keepsTogether { with-captions(data.blocks) } else { data.blocks }
 #for it in blocks { set text(lang: it.at("lang", default: data.lang)); draw(it) }

@@ -6,7 +6,7 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Dossier, DossierBlock } from '#kit/pdf/dossier.ts';
-import type { PdfBar, PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
+import type { PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
 import { fillingWords } from '#kit/questionnaire/messages.ts';
 import { answerBlocks as replyBlocks } from '#kit/questionnaire/reading/shown.ts';
 import { lowerBoundWords } from '#register/public.ts';
@@ -27,7 +27,7 @@ import { colleges, holders } from '../model/governance.rules.ts';
 import { blocksOf, type RichAnswer } from '../model/rich-answer.rules.ts';
 import { type Printing, pictureOf, writtenBlocks } from './answer-blocks.component.ts';
 import { attachmentName, attachmentsOf, printedSlotName } from './attachments.component.ts';
-import { PrintedFigures } from './figures.component.ts';
+import { type DrawChart, PrintedFigures } from './figures.component.ts';
 import { firstPage } from './first-page.component.ts';
 import { amountText, letterBlocks, printedPledge } from './letters.component.ts';
 import { downloadWords } from './messages.ts';
@@ -67,15 +67,16 @@ function notedBody(dossier: PrintedDossier, printing: Printing): Body {
   ];
   return {
     firstPage: firstPage(dossier, printing),
-    opening: chapter(w.keyFigures, figures.keyFigures()),
+    // They are in their chapters too, and come first only where the first page has no data.
+    opening: content.overview?.length ? [] : chapter(w.keyFigures, figures.keyFigures()),
     blocks: chapters(dossier, lang, figures, (text, rich) => writtenBlocks(text, rich, printing), {
       territory: [],
       sources: chapter(overviewWords.notes[lang], sources),
-      drawSeries: (title, items): DossierBlock => ({
+      drawChart: (title, items, shape): DossierBlock => ({
         kind: 'data',
         title,
         noted: { caption: '', number: null },
-        content: { kind: 'drawing', shape: 'columns', items },
+        content: { kind: 'drawing', shape, items },
         source: '',
       }),
     }),
@@ -139,7 +140,7 @@ type Written<Block> = (text: string, rich: RichAnswer | undefined) => Block[];
 interface LayoutParts<Block> {
   readonly territory?: readonly string[];
   readonly sources?: readonly (Block | PdfBlock)[];
-  readonly drawSeries?: (title: string, bars: PdfBar[]) => Block;
+  readonly drawChart?: DrawChart<Block>;
 }
 
 function chapters<Block>(
@@ -147,7 +148,7 @@ function chapters<Block>(
   lang: Lang,
   figures: PrintedFigures,
   written: Written<Block>,
-  { territory = dossier.content.territory, sources, drawSeries }: LayoutParts<Block> = {},
+  { territory = dossier.content.territory, sources, drawChart }: LayoutParts<Block> = {},
 ): (Block | PdfBlock)[] {
   const w = inLang(downloadWords, lang);
   const { content, call, deposit } = dossier;
@@ -166,7 +167,7 @@ function chapters<Block>(
     ...call.content.criteria.flatMap((criterion, rank) =>
       chapter(`${rank + 1}. ${criterion.name[lang]}`, [
         ...answerBlocks(dossier, criterion, lang, written),
-        ...figures.ofCriterion(criterion.key, drawSeries),
+        ...figures.ofCriterion(criterion.key, drawChart),
         ...(dossier.isBefore09 ? [] : figures.cautions(criterion.key)),
         ...missingFigures(dossier, criterion, lang),
       ]),

@@ -4,9 +4,12 @@ import type { PdfBar, PdfBlock } from '#kit/pdf/pdf-document.ts';
 import { exportedFigure } from '../dossier/figures/figure.component.tsx';
 import type { CallContent, CallIndicator } from '../model/call-content.rules.ts';
 import type { DepositFigure, Frozen } from '../model/deposit-content.rules.ts';
+import { withoutCodes } from '../model/overview.rules.ts';
 import { downloadWords } from './messages.ts';
 
 const keyFiguresMax = 6;
+
+export type DrawChart<Drawn> = (title: string, bars: PdfBar[], shape: 'bars' | 'columns') => Drawn;
 
 interface Given {
   readonly indicator: CallIndicator;
@@ -16,37 +19,38 @@ interface Given {
 /** The figures of an application as blocks. Sources are numbered in the order of the call. */
 export class PrintedFigures {
   readonly #lang: Lang;
+  readonly #hasFullNotes: boolean;
   readonly #given: readonly Given[];
   readonly #sources: readonly string[];
 
-  /** `notesBefore` are the document's other notes, which its sources follow. */
-  constructor(call: CallContent, { figures }: Frozen, lang: Lang, notesBefore: readonly string[] = []) {
+  /** `notesBefore` are those of a dossier's data blocks. With them, its own notes also take the method and the codes of places. */
+  constructor(call: CallContent, { figures }: Frozen, lang: Lang, notesBefore?: readonly string[]) {
     const indicators = call.criteria.flatMap(({ key }) =>
       call.indicators.filter((one) => one.criterion === key),
     );
     this.#lang = lang;
+    this.#hasFullNotes = notesBefore !== undefined;
     this.#given = indicators.flatMap((indicator) => {
       const filled = figures.find((one) => one.indicator === indicator.key)?.figure;
       return filled && 'given' in filled ? [{ indicator, figure: filled.given }] : [];
     });
     const all = this.#given.flatMap(({ figure }) => [figure, ...(figure.earlier ?? [])]);
-    this.#sources = [...new Set([...notesBefore, ...all.map(sourceText)])].filter((text) => text !== '');
+    this.#sources = [...new Set([...(notesBefore ?? []), ...all.map((one) => this.#note(one))])].filter(
+      (text) => text !== '',
+    );
   }
 
   keyFigures(): PdfBlock[] {
     const items = this.keyOnes().map(({ indicator, figure }) => ({
       value: exportedFigure(figure, this.#lang),
       label: indicator.name[this.#lang],
-      note: `${figure.perimeter[this.#lang]}, ${this.#dated(figure)}`,
+      note: `${this.#perimeter(figure)}, ${this.#dated(figure)}`,
     }));
     return items.length === 0 ? [] : [{ kind: 'figures', items }];
   }
 
   /** A table, a chart for each figure that has earlier values, and one for figures of the same unit and perimeter. */
-  ofCriterion<Series = PdfBlock>(
-    key: string,
-    drawSeries?: (title: string, bars: PdfBar[]) => Series,
-  ): (PdfBlock | Series)[] {
+  ofCriterion<Drawn = PdfBlock>(key: string, draw?: DrawChart<Drawn>): (PdfBlock | Drawn)[] {
     const lang = this.#lang;
     const w = inLang(downloadWords, lang);
     const given = this.#given.filter(({ indicator }) => indicator.criterion === key);
@@ -54,29 +58,30 @@ export class PrintedFigures {
     const rows = given.map(({ indicator, figure }) => [
       indicator.name[lang],
       exportedFigure(figure, lang),
-      figure.perimeter[lang],
+      this.#perimeter(figure),
       this.#dated(figure),
     ]);
-    const series = given.flatMap(({ indicator, figure }): (PdfBlock | Series)[] => {
+    const series = given.flatMap(({ indicator, figure }): (PdfBlock | Drawn)[] => {
       if (!figure.earlier) return [];
       const bars = [...figure.earlier, figure].map((one) => this.#bar(this.#dated(one), one));
-      const caption = `${indicator.name[lang]} (${figure.perimeter[lang]})`;
-      return [drawSeries?.(caption, bars) ?? { kind: 'chart', caption, bars }];
+      const caption = `${indicator.name[lang]} (${this.#perimeter(figure)})`;
+      return [draw?.(caption, bars, 'columns') ?? { kind: 'chart', caption, bars }];
     });
     const comparable = Map.groupBy(
       given.filter(({ figure }) => figure.value !== null && figure.unit.fr !== ''),
       ({ figure }) => `${figure.unit.fr}\n${figure.perimeter.fr}`,
     );
-    const comparisons = [...comparable.values()].flatMap(([first, ...others]): PdfBlock[] => {
+    const comparisons = [...comparable.values()].flatMap(([first, ...others]): (PdfBlock | Drawn)[] => {
       if (!first || others.length === 0) return [];
       const bars = [first, ...others].map(({ indicator, figure }) =>
         this.#bar(`${indicator.name[lang]}, ${this.#dated(figure)}`, figure),
       );
-      return [{ kind: 'chart', caption: w.comparison(first.figure.perimeter[lang]), bars }];
+      const caption = w.comparison(this.#perimeter(first.figure));
+      return [draw?.(caption, bars, 'bars') ?? { kind: 'chart', caption, bars }];
     });
     const head = [w.indicator, w.value, w.perimeter, w.dateAndSource];
     const notes = given.flatMap(({ indicator, figure }): PdfBlock[] =>
-      figure.note
+      figure.note && !this.#isCounted(figure)
         ? [{ kind: 'paragraph', text: `${indicator.name[lang]}. ${figure.note[lang]}`, muted: true }]
         : [],
     );
@@ -109,12 +114,28 @@ export class PrintedFigures {
 
   /** Those that the key figures cite. */
   keySources(): PdfBlock[] {
-    const cited = new Set(this.keyOnes().map(({ figure }) => this.#sources.indexOf(sourceText(figure))));
+    const cited = new Set(this.keyOnes().map(({ figure }) => this.#sources.indexOf(this.#note(figure))));
     return this.sources().filter((_, rank) => cited.has(rank));
   }
 
   keyOnes(): Given[] {
     return this.#given.filter(({ figure }) => figure.value !== null).slice(0, keyFiguresMax);
+  }
+
+  /** Its remark is then the directory's method. */
+  #isCounted(figure: DepositFigure): boolean {
+    return this.#hasFullNotes && figure.definition !== undefined;
+  }
+
+  #perimeter({ perimeter }: DepositFigure): string {
+    return this.#hasFullNotes ? withoutCodes(perimeter[this.#lang]) : perimeter[this.#lang];
+  }
+
+  #note(figure: DepositFigure): string {
+    if (!this.#isCounted(figure) || !figure.source) return sourceText(figure);
+    const lang = this.#lang;
+    const noted = downloadWords.countedNote[lang](figure.perimeter[lang], sourceText(figure));
+    return [figure.note?.[lang], noted].filter(Boolean).join(' ');
   }
 
   #bar(label: string, figure: DepositFigure): PdfBar {
@@ -124,7 +145,7 @@ export class PrintedFigures {
   #dated(figure: DepositFigure): string {
     const w = inLang(downloadWords, this.#lang);
     const date = figure.asOf === null ? w.noDate : formatPartialDate(figure.asOf, this.#lang);
-    const number = this.#sources.indexOf(sourceText(figure)) + 1;
+    const number = this.#sources.indexOf(this.#note(figure)) + 1;
     return number === 0 ? `${date}, ${w.noSource}` : `${date}\u00a0[${number}]`;
   }
 }

@@ -2,18 +2,19 @@ import { inLang } from '#kit/base/i18n.ts';
 import type { FirstPage } from '#kit/pdf/dossier.ts';
 import { labelRequestWords } from '../core/label-request.messages.ts';
 import { langOf, textIn } from '../letters/model/rules.ts';
+import { withoutCodes } from '../model/overview.rules.ts';
 import { dataBlock, type Printing } from './answer-blocks.component.ts';
 import { downloadWords } from './messages.ts';
 import type { PrintedDossier } from './queries.ts';
 
 const placesNamedMax = 4;
 
-/** Who asks for what, the project, then the findings and the champions. Codes of places are left to the notes. */
+/** Who asks for what, the project, then the findings and the champions. */
 export function firstPage({ content, call }: PrintedDossier, printing: Printing): FirstPage {
   const { lang } = printing;
   const w = inLang(downloadWords, lang);
   const { summary, label, carrier, territory = [], overview = [] } = content;
-  const places = territory.map((place) => place.replace(/ \(\w+\)$/, ''));
+  const places = territory.map(withoutCodes);
   const lead = [
     w.applies(carrier, call.name[lang]),
     label && labelRequestWords.askedIs[lang](label.name[lang]),

@@ -23,6 +23,10 @@ export const downloadWords = {
     fr: (places: string) => `Territoire\u00a0: ${places}.`,
     en: (places: string) => `Territory: ${places}.`,
   },
+  countedNote: {
+    fr: (places: string, source: string) => `Périmètre\u00a0: ${places}. Source\u00a0: ${source}`,
+    en: (places: string, source: string) => `Area: ${places}. Source: ${source}`,
+  },
   keyFigures: { fr: 'Chiffres clés', en: 'Key figures' },
   figures: { fr: 'Chiffres', en: 'Figures' },
   indicator: { fr: 'Indicateur', en: 'Indicator' },

@@ -26,8 +26,9 @@ export function blockTitle({ label }: Pick<Embed, 'label'>, block: AnswerBlock, 
 
 /** The line under a block's title, which says what is counted. It may be blank. */
 export function blockCaption(block: AnswerBlock, lang: Lang): string {
-  const { title, claim, caption } = block[lang];
-  const line = claim && caption ? `${title} (${caption})` : claim ? title : (caption ?? '');
+  const { title, claim, caption = '' } = block[lang];
+  const isNamed = claim !== undefined && block.kind !== 'champions';
+  const line = isNamed ? title + (caption && ` (${caption})`) : caption;
   return line.charAt(0).toUpperCase() + line.slice(1);
 }
 
@@ -60,6 +61,7 @@ export function plainAnswer({ text, blocks }: Omit<RichAnswer, 'images'>): strin
       literal(blockTitle(embed, block, 'fr')),
       ...(block.fr.claim ? [literal(block.fr.title)] : []),
       items.map((item) => `- ${item}`).join('\n'),
+      ...(block.fr.caveat && !block.fr.remark ? [literal(block.fr.caveat)] : []),
       literal(sourceLine(block, 'fr')),
     ].join('\n\n');
   });

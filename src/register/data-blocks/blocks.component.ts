@@ -233,7 +233,6 @@ async function chartBlock(ctx: Ctx, measured: DirectoryMeasure, id: string): Pro
   const totals = (await figureTotals(ctx, localActors)).filter((one) => one.code === fr.indicator?.code);
   const texts = (lang: Lang): OwnTexts => {
     const chart = { fr, en }[lang];
-    const note = chart.hasUsualNote ? '' : ` (${chart.note})`;
     const values = chart
       .values()
       .map(({ isMinimum, ...one }) => ({ ...one, text: valueText(one.text, isMinimum, lang) }));
@@ -245,7 +244,7 @@ async function chartBlock(ctx: Ctx, measured: DirectoryMeasure, id: string): Pro
       items: values.map(({ isPartial, ...item }) => item),
       definition: chart.indicator
         ? definitionOf(chart.indicator, lang)
-        : blockWords.organisationsDefinition[lang] + note,
+        : blockWords.organisationsDefinition[lang],
     };
   };
   const block = blockOf(

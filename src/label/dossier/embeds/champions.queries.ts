@@ -38,11 +38,14 @@ const [cardsMax, summaryMax, sourcesMax] = [60, 130, 4];
 
 function itemOf(champion: Champion, lang: Lang): AnswerBlock[Lang]['items'][number] {
   const { actor } = champion;
+  const summary = summaryIn(actor, lang);
+  // Lists often describe a company in English, which a French dossier does not print.
+  const text = summary && (lang === 'en' || summary.lang === 'fr') ? summary.text : '';
   return {
     label: actor.name,
     text: [sectorsOf(actor)[0]?.name[lang], actor.commune].filter(Boolean).join(' · '),
     value: null,
-    note: shortened((summaryIn(actor, lang)?.text ?? '').replace(/\s+/g, ' '), summaryMax),
+    note: shortened(text.replace(/\s+/g, ' '), summaryMax),
     figures: championFigures(champion, lang),
   };
 }
