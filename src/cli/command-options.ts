@@ -35,7 +35,7 @@ export const commandOptions = {
   'label assign': {},
   'label calibrate': {},
   'register contours': { source: text, date: text, licence: text },
-  'register diff': { before: text, after: text, key: text, out: text },
+  'register diff': { before: text, after: text, key: text, out: text, encoding: text },
   'register export': { out: text },
   'register import': {
     'legal-units': text,
@@ -46,9 +46,10 @@ export const commandOptions = {
     department: list,
     perimeter: list,
     replace: flag,
+    encoding: text,
   },
   'register lookup': { name: text, commune: text, website: text },
-  'register match': { against: text, queries: text, out: text },
+  'register match': { against: text, queries: text, out: text, encoding: text },
   verify: { sitting: text, checkpoint: text, bundle: text, issuer: text, act: text, dossier: text },
 } as const;
 

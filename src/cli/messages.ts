@@ -225,6 +225,7 @@ Commandes
   register match   rapproche des noms d'un répertoire de SIREN : --against F --queries F --out F (CSV)
   register lookup  cherche un nom au répertoire en ligne, si l'instance l'autorise : --name N --commune C --website U
   register diff    compare deux éditions d'une liste : --before F --after F --key COLONNE --out F (CSV)
+      --encoding NOM  pour import, match et diff : encodage d'un fichier qui n'est pas en UTF-8 (windows-1252…)
   register contours F  place les communes d'un fichier GeoJSON : --source TEXTE --date D --licence TEXTE
   champions select  applique des règles de sélection à des entreprises : un document JSON entré, un sorti
   council check    règles du conseil : une ligne JSON entrée, une ligne JSON sortie
@@ -301,6 +302,7 @@ Commands
   register match   matches names with a register of SIREN: --against F --queries F --out F (CSV)
   register lookup  looks for a name in the online register, if the instance allows it: --name N --commune C --website U
   register diff    compares two editions of a list: --before F --after F --key COLUMN --out F (CSV)
+      --encoding NAME  for import, match and diff: the encoding of a file that is not in UTF-8 (windows-1252…)
   register contours F  places the communes of a GeoJSON file: --source TEXT --date D --licence TEXT
   champions select  applies selection rules to companies: one JSON document in, one out
   council check    the council's rules: one JSON line in, one JSON line out

@@ -6,6 +6,7 @@ import { isPartialDate } from '#kit/dates/partial-date.ts';
 import { bucketAddress } from '#kit/files/s3-place.ts';
 import { isProxyRange } from '#kit/http/client-address.ts';
 import { readOnlineMaps } from '#kit/http/online-maps.ts';
+import { encodingNamed, encodings } from '#kit/tables/encoding.ts';
 import { isLoopback, isLoopbackUrl } from '#people/core/demo.rules.ts';
 import { readOidcSettings } from '#people/oidc/provider.rules.ts';
 import { readDatasetAddresses } from '#sirene/online/datasets.rules.ts';
@@ -49,6 +50,8 @@ export function readCall(args: readonly string[], env: Environment): Call {
   if (administrator !== null && !/^[^@\s]+@[^@\s]+$/.test(administrator))
     faults.push(`--administrator ${administrator}`);
   if (typeof own.published === 'string' && !isDay(own.published)) faults.push(`--published ${own.published}`);
+  if (own.encoding && !encodingNamed(own.encoding))
+    faults.push(`--encoding ${own.encoding} (${encodings.join(', ')})`);
   const mode = own.as === 'live' || own.as === 'copy' ? own.as : null;
   if ((own.as ?? null) !== mode) faults.push(`--as ${own.as} (live, copy)`);
   const host = options.host ?? env['HOST'] ?? 'localhost';

@@ -37,6 +37,8 @@ async function sends(walker: Walker, file: string, source: Source): Promise<void
   await walker.page.getByLabel('Fichier').setInputFiles(file);
   await walker.page.getByLabel('Je veux citer une autre source').check();
   await walker.presses('Envoyer le fichier');
+  // The one list that is not in UTF-8.
+  if (file === raw('laureats.csv')) await walker.presses('Continuer');
   await walker.heading('Nouvel import : la source');
   await walker.writes('Titre de la liste', source.title);
   await walker.writes('Éditeur', source.publisher);

@@ -44,8 +44,8 @@ async function run(command: (io: Io, out: string) => Promise<ExitCode>): Promise
 }
 
 const [register, queries] = [casePath('match/clean-register.csv'), casePath('match/clean-queries.csv')];
-const match = (against: string, asked: string) =>
-  run((io, out) => registerMatch(io, { against, queries: asked, out }));
+const match = (against: string, asked: string, encoding?: string) =>
+  run((io, out) => registerMatch(io, { against, queries: asked, out, encoding }));
 const answers = ({ rows }: Ran) => rows.map((row) => row.split(',').slice(0, 3).join());
 const matched = ['q1,match,999001001', 'q2,match,999001019', 'q3,match,999001027'];
 
@@ -58,12 +58,22 @@ test('match: each form of the queries and of the register gives the three matche
     'queries-semicolons',
     'queries-windows-1252',
   ])
-    assert.deepEqual(answers(await match(register, casePath(`match/${name}.csv`))), matched, name);
+    assert.deepEqual(
+      answers(await match(register, casePath(`match/${name}.csv`), 'windows-1252')),
+      matched,
+      name,
+    );
   assert.deepEqual(answers(await match(casePath('match/register-insee-stock.csv'), queries)), matched);
   const contacts = file('Liste\nID;Nom;Entreprise\nq1;Tarvel;Vélorix Systèmes\nTotal;1');
   const ran = await match(register, contacts);
   assert.deepEqual(answers(ran), matched.slice(0, 1));
   assert.match(ran.err, /laissés de côté : ligne 4 \(Total\)/);
+});
+
+test('a file that is not UTF-8 is refused, with one of its lines for each value of --encoding', async () => {
+  const ran = await match(register, casePath('match/queries-windows-1252.csv'));
+  assert.deepEqual([ran.code, ran.rows], [2, []]);
+  assert.match(ran.err, /--encoding windows-1252 +q1,Vélorix.*\n +--encoding macintosh +q1,VÈlorix/);
 });
 
 test('match: an invalid SIREN is never returned, and its row is named', async () => {
@@ -94,8 +104,8 @@ test('match: a file of which no row can be used exits 2 and says why', async () 
   }
 });
 
-const diff = (before: string, later: string) =>
-  run((io, out) => registerDiff(io, { before, after: later, key: 'siren', out }));
+const diff = (before: string, later: string, encoding?: string) =>
+  run((io, out) => registerDiff(io, { before, after: later, key: 'siren', out, encoding }));
 const before = casePath('diff/clean-before.csv');
 
 test('diff: each form of the later edition gives the one change', async () => {
@@ -107,7 +117,7 @@ test('diff: each form of the later edition gives the one change', async () => {
     'after-windows-1252.csv',
     'after.xlsx',
   ]) {
-    const ran = await diff(before, casePath(`diff/${name}`));
+    const ran = await diff(before, casePath(`diff/${name}`), 'windows-1252');
     assert.deepEqual(
       [ran.code, ran.rows],
       [1, ['changed,999001019,nom,Cimétal Numérique,Cimétal Mesures']],

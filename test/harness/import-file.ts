@@ -1,4 +1,5 @@
 // Reads and plans a file as an import's page does, without a database.
+
 import { readFileSync } from 'node:fs';
 import { present } from '#kit/base/result.ts';
 import { formOf } from '#kit/http/form.ts';
@@ -10,6 +11,7 @@ import { openValues, type Review, reviewChoices } from '#kit/imports/review.ts';
 import { readRows } from '#kit/imports/rows.ts';
 import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
 import type { ImportTarget } from '#kit/imports/target.ts';
+import { encodingNamed } from '#kit/tables/encoding.ts';
 import { storeSheets } from '#kit/tables/read-sheets.ts';
 
 /** A file of `test/fixtures/lists/`, such as `members/season.csv`. */
@@ -35,7 +37,7 @@ export async function tryFile<Item>(
   answers: Readonly<Record<string, string>> = {},
 ): Promise<TriedFile<Item>> {
   const bytes = typeof content === 'string' ? Buffer.from(content) : content;
-  const stored = await storeSheets(bytes);
+  const stored = await storeSheets(bytes, encodingNamed(answers['encoding']));
   const sheet = present(sheetOf(target, stored.seen.sheets), 'the file has a sheet');
   const headerLine = headerOf(target, sheet);
   const columns = proposeColumns(target, sheet, headerLine);

@@ -1,3 +1,5 @@
+import { encodingWords } from '#kit/forms/encoding/messages.ts';
+import type { Encoding } from '#kit/tables/encoding.ts';
 import type { SeenPage, Visitor } from './visitor.ts';
 
 /** The source that most tests give; a field may be changed. */
@@ -34,13 +36,24 @@ export async function sendOwnFile(
   return visitor.navigate('/acteurs/imports/nouveau', body);
 }
 
+/** Answers the question about a file's encoding, by default as it is proposed. */
+export function answerEncoding(visitor: Visitor, asked: SeenPage, encoding?: Encoding): Promise<SeenPage> {
+  const form = asked.form(encodingWords.next);
+  return visitor.navigate(form.action, form.bodyWith(encoding ? { encoding } : {}));
+}
+
 /** Sends a list and says where it comes from: the page of its columns. */
 export async function beginImport(
   visitor: Visitor,
   content: string | Uint8Array<ArrayBuffer>,
-  given: { readonly name?: string; readonly source?: Readonly<Record<string, string>> } = {},
+  given: {
+    readonly name?: string;
+    readonly source?: Readonly<Record<string, string>>;
+    readonly encoding?: Encoding;
+  } = {},
 ): Promise<SeenPage> {
-  const read = await sendList(visitor, content, given.name);
+  const sent = await sendList(visitor, content, given.name);
+  const read = given.encoding ? await answerEncoding(visitor, sent, given.encoding) : sent;
   const form = read.form('Choisir les colonnes');
   return visitor.navigate(
     form.action,
@@ -67,6 +80,7 @@ export async function judgeList(
     readonly name?: string;
     readonly source?: Readonly<Record<string, string>>;
     readonly kind?: string;
+    readonly encoding?: Encoding;
   } = {},
 ): Promise<SeenPage> {
   const columns = await beginImport(visitor, content, given);

@@ -53,8 +53,10 @@ export async function sendMembers(
   visitor: Visitor,
   content: string | Uint8Array<ArrayBuffer>,
   name = 'membres.csv',
+  encoding = '',
 ): Promise<SeenPage> {
   const body = new FormData();
+  if (encoding) body.append('encoding', encoding);
   body.append('file', new File([content], name));
   body.append('dates', 'day-first');
   body.append('notify', 'yes');

@@ -5,7 +5,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { nobody } from '#kit/context/viewer.ts';
 import { wallClock } from '#kit/dates/clock.ts';
 import { createLive } from '#kit/live/live.ts';
-import { asUtf8, detectEncoding } from '#kit/tables/encoding.ts';
+import { asUtf8 } from '#kit/tables/encoding.ts';
 import { type ContourRefusal, importContours } from '#register/settings/contours.actions.ts';
 import { fileStoreOf } from '../adapters.ts';
 import type { ExitCode, Io } from '../io.ts';
@@ -145,8 +145,7 @@ export async function registerContours(settings: Settings, io: Io, call: Contour
 /** Null when the file is too large. */
 async function textOf(file: string): Promise<Buffer | null> {
   if ((await stat(file)).size > bytesMax) return null;
-  const bytes = await readFile(file);
-  return asUtf8(bytes, await detectEncoding(bytes));
+  return asUtf8(await readFile(file));
 }
 
 type Said = ReturnType<typeof inLang<typeof contourWords>>;

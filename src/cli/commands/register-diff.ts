@@ -3,6 +3,7 @@ import { identifierDigits } from '#kit/base/siren.ts';
 import { plainWords } from '#kit/base/text.ts';
 import { toCsv, unguarded } from '#kit/formats/csv.ts';
 import { compareTables, type Table, type TableDifference } from '#kit/tables/compare-tables.ts';
+import { encodingNamed } from '#kit/tables/encoding.ts';
 import { headingReader } from '#kit/tables/read-table.ts';
 import { columnLetters } from '#kit/tables/sheet.ts';
 import { type ExitCode, fail, type Io } from '../io.ts';
@@ -123,6 +124,7 @@ export interface DiffCall {
   readonly key: string | null;
   /** Where the difference is written; null: on standard output. */
   readonly out: string | null;
+  readonly encoding?: string | null;
 }
 
 /** What a row is known by in our own files and in those of others, the surest first. */
@@ -143,6 +145,7 @@ export async function registerDiff(io: Io, call: DiffCall): Promise<ExitCode> {
   const options = {
     known: headingReader({ key: call.key === null ? keys : [call.key], name: names }),
     key: 'key',
+    encoding: encodingNamed(call.encoding),
   };
   const cellsOf = () => (row: { readonly cells: Cells }) => row.cells;
   const first = await readTableFile(before, io.lang, options, cellsOf);

@@ -19,6 +19,8 @@ import { wallClock } from '#kit/dates/clock.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { csvLine } from '#kit/formats/csv.ts';
 import { createLive } from '#kit/live/live.ts';
+import { UnknownEncoding } from '#kit/tables/decode-text.ts';
+import { encodingNamed } from '#kit/tables/encoding.ts';
 import { sheetFaultSentence } from '#kit/tables/messages.ts';
 import { SheetFault } from '#kit/tables/sheet.ts';
 import { sirensInUse } from '#register/matching/used-units.queries.ts';
@@ -45,6 +47,7 @@ import { fileStoreOf } from '../adapters.ts';
 import type { ExitCode, Io } from '../io.ts';
 import { openHome, sayStep } from '../open-home.ts';
 import { importWords, refusedColumns } from './register-import.messages.ts';
+import { encodingRefusal } from './table-file.ts';
 
 /** The file where refused rows are given back, each with its line and its reasons: made at the first of them. */
 export interface RefusedRows {
@@ -184,10 +187,10 @@ interface Step {
 }
 
 /** Opens the files and checks their headers before anything is written. A combined file given alone is read twice. */
-async function stepsOf(io: Io, { legalUnits, establishments }: StockCall): Promise<Step[]> {
+async function stepsOf(io: Io, { legalUnits, establishments, encoding }: StockCall): Promise<Step[]> {
   const w = inLang(importWords, io.lang);
   const open = async (path: string, kind: StockKind): Promise<Step> => {
-    const file = await reading(io, path, () => openStockFile(path, kind));
+    const file = await reading(io, path, () => openStockFile(path, kind, encodingNamed(encoding)));
     const header = readHeader(file.header, kind);
     if (!header.ok) throw new Failure(2, 'HEADER_UNKNOWN', w.headerUnknown(path, header.lacking.join(w.or)));
     if (header.value.kind === kind) {
@@ -217,6 +220,8 @@ async function reading<T>(io: Io, path: string, work: () => Promise<T>): Promise
   try {
     return await work();
   } catch (error) {
+    if (error instanceof UnknownEncoding)
+      throw new Failure(2, 'NOT_UTF8', encodingRefusal(path, error, io.lang));
     if (error instanceof SheetFault) {
       const why = sheetFaultSentence(error, io.lang).replace(/\.$/, '');
       throw new Failure(2, error.code.replace('SHEET_', ''), w.unreadable(path, why));
@@ -271,6 +276,7 @@ export interface StockCall {
   /** Every `--department` and `--perimeter`, as typed. */
   readonly perimeter: readonly string[];
   readonly replace: boolean;
+  readonly encoding?: string | null;
 }
 
 interface FileCall extends StockCall {

@@ -1,6 +1,7 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { hasLuhnKey, identifierDigits, isSiret } from '#kit/base/siren.ts';
+import type { Encoding } from '#kit/tables/encoding.ts';
 import { headingReader } from '#kit/tables/read-table.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import type { LegalUnit, NameQuery } from '#sirene/public.ts';
@@ -119,12 +120,16 @@ function notesOf({ notes, beyond }: TableFile<unknown>): string[] {
 }
 
 /** The legal units of `--against`. A row whose SIREN is invalid is left out and named. */
-export async function readUnits(file: string, lang: Lang): Promise<Result<Rows<LegalUnit>, string>> {
+export async function readUnits(
+  file: string,
+  lang: Lang,
+  encoding?: Encoding,
+): Promise<Result<Rows<LegalUnit>, string>> {
   const w = inLang(words, lang);
   const read = await readTableFile(
     file,
     lang,
-    { known: headingReader(unitHeadings), key: 'siren' },
+    { known: headingReader(unitHeadings), key: 'siren', encoding },
     unitReader,
   );
   if (!read.ok) return read;
@@ -181,10 +186,14 @@ function unitReader(headings: readonly string[]): (row: SheetRow) => LegalUnit &
 type Query = NameQuery & { readonly id: string };
 
 /** The names of `--queries`, each with its own id. */
-export async function readQueries(file: string, lang: Lang): Promise<Result<Rows<Query>, string>> {
+export async function readQueries(
+  file: string,
+  lang: Lang,
+  encoding?: Encoding,
+): Promise<Result<Rows<Query>, string>> {
   const w = inLang(words, lang);
   const known = headingReader(queryHeadings);
-  const read = await readTableFile(file, lang, { known, key: 'id' }, queryReader);
+  const read = await readTableFile(file, lang, { known, key: 'id', encoding }, queryReader);
   if (!read.ok) return read;
   const { headings, rows } = read.value;
   const { at, twice } = locate(queryHeadings, headings);

@@ -1,5 +1,6 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { toCsv } from '#kit/formats/csv.ts';
+import { encodingNamed } from '#kit/tables/encoding.ts';
 import { matchColumns, matchRows } from '#sirene/public.ts';
 import { type ExitCode, fail, type Io } from '../io.ts';
 import { readQueries, readUnits } from './register-match-files.ts';
@@ -22,6 +23,7 @@ export interface MatchCall {
   readonly against: string | null;
   readonly queries: string | null;
   readonly out: string | null;
+  readonly encoding?: string | null;
 }
 
 /**
@@ -33,8 +35,8 @@ export async function registerMatch(io: Io, call: MatchCall): Promise<ExitCode> 
   const missing = (['against', 'queries', 'out'] as const).filter((name) => call[name] === null);
   if (missing.length > 0) return refuse(io, w.matchNeeds(missing.map((name) => `--${name}`).join(', ')));
   const { against = '', queries = '', out = '' } = call as Record<keyof MatchCall, string>;
-  const units = await readUnits(against, io.lang);
-  const asked = await readQueries(queries, io.lang);
+  const units = await readUnits(against, io.lang, encodingNamed(call.encoding));
+  const asked = await readQueries(queries, io.lang, encodingNamed(call.encoding));
   if (!units.ok || !asked.ok)
     return refuse(io, [units, asked].flatMap((read) => (read.ok ? [] : read.refusals)).join('\n'));
   for (const note of [...units.value.notes, ...asked.value.notes]) io.err(note);

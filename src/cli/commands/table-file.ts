@@ -1,6 +1,7 @@
 import { readFile, rename, writeFile } from 'node:fs/promises';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { UnknownEncoding } from '#kit/tables/decode-text.ts';
 import { sheetFaultSentence } from '#kit/tables/messages.ts';
 import { openTable, type TableOptions } from '#kit/tables/read-table.ts';
 import { SheetFault, type SheetRow } from '#kit/tables/sheet.ts';
@@ -19,14 +20,16 @@ export const fileWords = {
       `${file} : feuille lue : ${read}. Non lues : ${others}.`,
     en: (file: string, read: string, others: string) => `${file}: sheet read: ${read}. Not read: ${others}.`,
   },
-  encoding: {
-    fr: (file: string, name: string) => `${file} : lu en ${name}.`,
-    en: (file: string, name: string) => `${file}: read as ${name}.`,
+  notUtf8: {
+    fr: (file: string) =>
+      `${file} n’est pas en UTF-8. Ajoutez l’option qui donne la ligne écrite correctement :`,
+    en: (file: string) => `${file} is not in UTF-8. Add the option that gives the correctly written line:`,
   },
-  mixed: {
-    fr: (file: string, lines: string) => `${file} : ces lignes n’ont pas l’encodage des autres : ${lines}.`,
-    en: (file: string, lines: string) =>
-      `${file}: these lines are not in the encoding of the others: ${lines}.`,
+  changes: {
+    fr: (line: number) =>
+      `L’encodage change à la ligne ${line} : avec chaque option, certains accents seront faux. Corrigez plutôt le fichier.`,
+    en: (line: number) =>
+      `The encoding changes at line ${line}: with any option, some accents will be wrong. Correct the file instead.`,
   },
   setAside: {
     fr: (file: string, lines: string) =>
@@ -45,7 +48,7 @@ export const fileWords = {
 export interface TableFile<Row> {
   readonly headings: readonly string[];
   readonly rows: readonly Row[];
-  /** Sentences on what was guessed or left out. */
+  /** Sentences on what was left out. */
   readonly notes: readonly string[];
   /** A sentence that names the rows with more cells than the header. */
   readonly beyond: string | null;
@@ -62,7 +65,7 @@ export async function readTableFile<Row>(
   try {
     const table = await openTable(await readFile(file), { ...options, rowsMax: Number.POSITIVE_INFINITY });
     const headings = table.header.cells;
-    const { encoding, oddLines, separator } = table.sheet.notes;
+    const { separator } = table.sheet.notes;
     const rowOf = readerFor(headings);
     const [rows, aside, beyond]: [Row[], string[], number[]] = [[], [], []];
     const named = ({ line, cells }: SheetRow): string => `${line} (${cells.find(Boolean)?.slice(0, 40)})`;
@@ -72,9 +75,6 @@ export async function readTableFile<Row>(
     }
     const notes = [
       table.otherSheets.length > 0 && w.otherSheets(file, table.sheet.name, firstOf(table.otherSheets)),
-      encoding === 'mixed'
-        ? w.mixed(file, firstOf(oddLines))
-        : encoding?.startsWith('utf') === false && w.encoding(file, encoding),
       aside.length > 0 && w.setAside(file, firstOf(aside)),
     ].filter((note) => note !== false);
     return ok({ headings, rows, notes, beyond: beyond.length > 0 ? w.beyond(file, firstOf(beyond)) : null });
@@ -86,6 +86,7 @@ export async function readTableFile<Row>(
 /** Why a file cannot be read, in the reader's language. An error that is not about the file is thrown again. */
 export function unreadable(file: string, error: unknown, lang: Lang): string {
   const w = inLang(fileWords, lang);
+  if (error instanceof UnknownEncoding) return encodingRefusal(file, error, lang);
   if (error instanceof SheetFault) return w.unreadable(file, sheetFaultSentence(error, lang));
   const { code, syscall, message } = error as NodeJS.ErrnoException;
   const known = (['ENOENT', 'EISDIR', 'EACCES', 'ERR_FS_FILE_TOO_LARGE'] as const).find(
@@ -93,6 +94,13 @@ export function unreadable(file: string, error: unknown, lang: Lang): string {
   );
   if (known === undefined && syscall === undefined) throw error;
   return w.unreadable(file, known === undefined ? message : w[known]);
+}
+
+/** Shows a line of the file as each value of `--encoding` reads it. */
+export function encodingRefusal(file: string, { readings, changesAt }: UnknownEncoding, lang: Lang): string {
+  const w = inLang(fileWords, lang);
+  const options = readings.map(({ encoding, text }) => `  --encoding ${encoding.padEnd(12)}  ${text}`);
+  return [w.notUtf8(file), ...options, ...(changesAt === null ? [] : [w.changes(changesAt)])].join('\n');
 }
 
 const listedMax = 10;

@@ -1,7 +1,7 @@
 // The rows of a list, each read alone: who it names, and as what.
 
 import { bareAddress } from '#kit/base/pasted-address.ts';
-import { plainWords } from '#kit/base/text.ts';
+import { isGarbled, plainWords } from '#kit/base/text.ts';
 import { isPlainDate } from '#kit/dates/calendar.ts';
 import type { ImportRow } from '#kit/imports/cells.ts';
 import { fullName, namesIn } from '#kit/imports/person-names.ts';
@@ -76,9 +76,6 @@ export interface Reader {
   readonly remarks: Remark[];
 }
 
-/** U+FFFD, or « Ã© »: UTF-8 once read as something else, that no later reading repairs with certainty. */
-const garbled =
-  /\ufffd|[\u00c2\u00c3][\u0080-\u00bf\u0152\u0153\u0160\u0161\u2018-\u201e\u2020-\u2026\u20ac\u2122]/;
 const nobody =
   /^(?:|n a|nc|neant|aucune?|sans(?: objet| suppleant)?|pas de \w+|non(?: \w+)?|none|tbd|tbc|(?:siege |poste |seat )?vacante?(?: seat)?|a (?:pourvoir|designer|nommer|elire|definir|venir|confirmer)|en (?:attente|cours)(?: .*)?)$/;
 const subheading =
@@ -107,7 +104,7 @@ function holdsSeveral(name: string): boolean {
 function faultsOf(person: Named, row: ImportRow): RowFault[] {
   const [commune, group] = [row.cell('commune'), row.cell('group')];
   return [
-    ...(garbled.test(person.name + group + commune) ? (['GARBLED'] as const) : []),
+    ...(isGarbled(person.name + group + commune) ? (['GARBLED'] as const) : []),
     ...(holdsSeveral(person.name) ? (['SEVERAL_NAMES'] as const) : []),
     ...nameFaults({ ...person, commune }).map(({ code }) => code as RowFault),
     ...(group.length > 120 ? (['GROUP_TOO_LONG'] as const) : []),

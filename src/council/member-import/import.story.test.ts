@@ -172,7 +172,9 @@ onPeople('a program sends the list as text', async (world) => {
     );
 
   const good = `${head}\r\n1;Élu 1;Écologistes;12/04/2026;elu-1@exemple.invalid\r\n2;Élu 2;ECOLOGISTES;12/04/2026;\r\n4;Élu 4;Majorité;2026-05-01;`;
-  const text = textIn(await sendMembers(clerk, new Uint8Array(Buffer.from(good, 'latin1'))));
+  const text = textIn(
+    await sendMembers(clerk, new Uint8Array(Buffer.from(good, 'latin1')), 'membres.csv', 'windows-1252'),
+  );
   const sent = [
     ['text', text],
     ['dates', 'day-first'],

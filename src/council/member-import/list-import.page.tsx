@@ -15,6 +15,7 @@ import type { Form } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { openFaults, type Review } from '#kit/imports/review.ts';
 import type { ImportFile, ImportResult, UploadPage } from '#kit/imports/spec.ts';
+import { sentEncoding } from '#kit/tables/encoding.ts';
 import { MailNotice } from '#people/parts.tsx';
 import { readErasedAddresses } from '#people/public.ts';
 import { memberWords } from '../members/messages.ts';
@@ -90,7 +91,12 @@ export async function reduceUpload(
   if (assembly.standing === 'rehearsal') return refuse('IMPORT_NOT_IN_REHEARSAL');
   const target = membersTarget(assembly, 'import');
   const known = (heading: string): string | null => headedField(target, heading);
-  const reduced = await reduceList(bytes, { known, assembly: sent.text('assembly'), today: day });
+  const reduced = await reduceList(bytes, {
+    known,
+    assembly: sent.text('assembly'),
+    today: day,
+    encoding: sentEncoding(sent),
+  });
   if (reduced.ok) return reduced;
   place.among = reduced.refusals[0]?.among ?? [];
   return refuse(...reduced.refusals.map(({ code }) => ({ code, field: 'assembly' })));

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ImportFile } from '#kit/imports/spec.ts';
+import { encodingNamed } from '#kit/tables/encoding.ts';
 import { caseBytes } from '../../../test/harness/cases.ts';
 import { listFixture, tryFile } from '../../../test/harness/import-file.ts';
 import type { HoldingNow } from '../model/assembly.rules.ts';
@@ -66,7 +67,12 @@ async function read(
     typeof content === 'string' && content.endsWith('.csv') ? listFixture(`council/${content}`) : content;
   const known = (heading: string): string | null =>
     headedField(membersTarget(seated.assembly, 'import'), heading);
-  const bytes = await reduceList(Buffer.from(text), { known, assembly: '', today });
+  const bytes = await reduceList(Buffer.from(text), {
+    known,
+    assembly: '',
+    today,
+    encoding: encodingNamed(answers['encoding']),
+  });
   assert.ok(bytes.ok);
   assert.doesNotMatch(
     Buffer.from(bytes.value).toString('latin1'),
@@ -221,7 +227,10 @@ test('an import needs only names, asks the start once, and reads each form that 
       '1 +Inès Tarvel, 2 +Rémi Quinsol, 3 +Léa Morvaz',
       name,
     );
-  assert.match(await imported(caseBytes('members/mac-roman.csv')), /^2 \+Rémi Quinsol/);
+  assert.match(
+    await imported(caseBytes('members/mac-roman.csv'), { encoding: 'macintosh' }),
+    /^2 \+Rémi Quinsol/,
+  );
   assert.match(await imported(caseBytes('members/first-name-column.csv')), /^1 \+Inès TARVEL/);
   assert.match(
     await imported(caseBytes('members/rne.csv')),

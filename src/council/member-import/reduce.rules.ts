@@ -1,9 +1,11 @@
 // What travels in the form of a file that has birth dates, or several assemblies.
+
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { plainWords } from '#kit/base/text.ts';
 import { parseDate } from '#kit/dates/parse-date.ts';
 import { csvLine } from '#kit/formats/csv.ts';
 import { mostly, samplesOf } from '#kit/imports/column-values.ts';
+import type { Encoding } from '#kit/tables/encoding.ts';
 import { findHeader, type HeadingReader, knownCount } from '#kit/tables/layout.ts';
 import { headRows, openSheets } from '#kit/tables/read-sheets.ts';
 import { type Sheet, SheetFault, type SheetRow } from '#kit/tables/sheet.ts';
@@ -19,6 +21,7 @@ export interface Reading {
   /** A commune's INSEE code, a grouping's SIREN, or a name; empty if the file has one assembly. */
   readonly assembly: string;
   readonly today: string;
+  readonly encoding?: Encoding | undefined;
 }
 
 interface Table {
@@ -48,7 +51,7 @@ function birthColumns(header: SheetRow, rows: readonly SheetRow[], { known, toda
 
 async function tablesOf(bytes: Uint8Array, reading: Reading): Promise<Table[]> {
   const tables: Table[] = [];
-  for (const sheet of await openSheets(bytes, Number.POSITIVE_INFINITY)) {
+  for (const sheet of await openSheets(bytes, reading.encoding, Number.POSITIVE_INFINITY)) {
     const head: SheetRow[] = [];
     for await (const row of sheet.rows()) if (head.push(row) === headRows) break;
     const found = findHeader(head, reading.known);

@@ -9,7 +9,7 @@ import { balanceFault, type Statement } from './statement.rules.ts';
 import { readStatementFiles, zipLimits } from './statement-file.rules.ts';
 
 async function statements(content: string | Buffer, name = 'releve'): Promise<Statement[]> {
-  const read = await readStatementFiles({ name, bytes: Buffer.from(content) });
+  const read = await readStatementFiles({ name, bytes: Buffer.from(content) }, 'windows-1252');
   assert.ok(read.ok, read.ok ? '' : read.refusals.map((one) => `${one.code} ${one.text}`).join());
   return read.value.flatMap((one) => one.statements);
 }
@@ -220,7 +220,7 @@ test('a mutated file gives balanced statements or a refusal that has a message',
       const at = position % (bytes.length + 1);
       bytes = Buffer.concat([bytes.subarray(0, at), added, bytes.subarray(at + removed)]);
     }
-    const read = await readStatementFiles({ name: 'releve', bytes });
+    const read = await readStatementFiles({ name: 'releve', bytes }, 'windows-1252');
     outcomes.add(read.ok ? 'read' : (read.refusals[0]?.code ?? ''));
     if (!read.ok)
       return assert.ok(read.refusals.length > 0 && read.refusals.every((one) => one.code in messages));

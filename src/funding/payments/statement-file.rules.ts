@@ -1,7 +1,8 @@
 import { buffer } from 'node:stream/consumers';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Objection } from '#kit/http/objection.ts';
-import { decoderFor, detectEncoding } from '#kit/tables/encoding.ts';
+import { wholeText } from '#kit/tables/decode-text.ts';
+import { type Encoding, unicodeText } from '#kit/tables/encoding.ts';
 import { SheetFault } from '#kit/tables/sheet.ts';
 import { isZip, openZip } from '#kit/tables/zip.ts';
 import { type CamtRefusal, readCamt053 } from './camt-053.rules.ts';
@@ -39,17 +40,20 @@ const refused = (code: StatementFileRefusal, text = ''): Read<never> =>
   refuse({ field: 'files', code, text });
 const isWorkbook = (name: string): boolean => /\.(xlsx?|ods)$/i.test(name);
 
-/** Reads an upload by its content: banks give these files any extension. One refused statement refuses a whole zip. */
-export async function readStatementFiles(upload: NamedFile): Promise<Read<StatementFile[]>> {
+/** Reads an upload by its content: banks give these files any extension. One refused statement refuses a whole zip. Throws `UnknownEncoding`. */
+export async function readStatementFiles(
+  upload: NamedFile,
+  encoding?: Encoding,
+): Promise<Read<StatementFile[]>> {
   if (!isZip(upload.bytes) || isWorkbook(upload.name)) {
-    const read = await readOne(upload);
+    const read = await readOne(upload, encoding);
     return read.ok ? ok([read.value]) : read;
   }
   const members = await unzip(upload.bytes);
   if (!members.ok) return members;
   const files: StatementFile[] = [];
   for (const member of members.value) {
-    const read = await readOne(member);
+    const read = await readOne(member, encoding);
     if (read.ok) files.push(read.value);
     // A PDF copy, a notice or a manifest may come with the statements.
     else if (!read.refusals.every(({ code }) => code === 'NOT_A_STATEMENT' || code === 'NOT_CAMT'))
@@ -58,11 +62,12 @@ export async function readStatementFiles(upload: NamedFile): Promise<Read<Statem
   return files.length > 0 ? ok(files) : refused('ZIP_WITHOUT_STATEMENT');
 }
 
-async function readOne({ name, bytes }: NamedFile): Promise<Read<StatementFile>> {
-  const decoder = await decoderFor(await detectEncoding(bytes));
-  const text = decoder.write(bytes) + decoder.end();
-  const head = text.slice(0, 2000).trimStart();
+async function readOne({ name, bytes }: NamedFile, encoding?: Encoding): Promise<Read<StatementFile>> {
+  // Each format begins in ASCII, and an XML file declares its own encoding.
+  const head = unicodeText(bytes.subarray(0, 4000)).replaceAll('\0', '').trimStart();
   if (looksLikeCfonb120(head)) {
+    const text = await wholeText(bytes, encoding);
+    if (text === null) return refused('NOT_A_STATEMENT');
     const read = readCfonb120(text);
     return read.ok ? ok({ bytes, format: 'cfonb120', statements: read.value }) : read;
   }

@@ -8,6 +8,7 @@ import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { notifies } from '#kit/forms/notify-question.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import { sentEncoding } from '#kit/tables/encoding.ts';
 import { tell } from '../applications/notify.actions.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import { holdEnvelopes } from '../ledger/locking.queries.ts';
@@ -36,7 +37,10 @@ export async function recordStatements(
 ): Promise<Result<Standing, Objection<BankRefusal>>> {
   const [file] = sent.files;
   if (!file) return refuse({ field: 'files', code: 'REQUIRED' });
-  const read = await readStatementFiles({ name: file.name, bytes: await readFile(file.path) });
+  const read = await readStatementFiles(
+    { name: file.name, bytes: await readFile(file.path) },
+    sentEncoding(sent.form),
+  );
   if (!read.ok) return read;
   const files = read.value.map((one) => ({ ...one, hash: sha256(one.bytes) }));
   const statements = files.flatMap((one) => one.statements);

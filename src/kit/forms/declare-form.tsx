@@ -16,7 +16,9 @@ import { sameProcessCookie } from '../http/unsent/kept-forms.ts';
 import type { Screen, Visit } from '../http/visit.ts';
 import { uploadArrived } from '../jobs/progress.ts';
 import { readUploadWithPapers } from '../pdf/photographed-paper.ts';
+import { UnknownEncoding } from '../tables/decode-text.ts';
 import { type Autosave, answerAutosave, autosaves, isAutosave, refusedInBackground } from './autosave.ts';
+import { askEncoding } from './encoding/question.tsx';
 import { codeOf, conflictFaults, type FormRefusal, faultsOf, retryAtOf } from './faults.ts';
 import { beginEdit, EditedMeanwhile } from './form-edits.ts';
 import type { FieldRefusal } from './form-reader.ts';
@@ -25,7 +27,7 @@ import { conflictOf, versionField, versionOf } from './form-version.ts';
 import { FormView } from './form-view.tsx';
 import { hasUnreportedChange, isConflictCode } from './hidden-version.ts';
 import { idempotencyKey } from './idempotency-key.tsx';
-import { type FilesByField, keepPictures, keptPicture, takeSecret } from './kept-pictures.ts';
+import { type FilesByField, keepPictures, keptPicture, recallEncoding, takeSecret } from './kept-pictures.ts';
 import type { Mails } from './mailed.ts';
 import { formWords } from './messages.ts';
 import { withRefusedForm } from './page-forms.tsx';
@@ -166,6 +168,8 @@ async function receiveUpload<Thing, Done>(
   const fields = Object.fromEntries([fileField, ...others].map((name) => [name, files]));
   const read = await readUploadWithPapers(visit.request, fields, texts);
   const secrets = new Map(Object.keys(fields).map((name) => [name, takeSecret(texts, name)]));
+  const kept = secrets.get(fileField);
+  if (kept && read.ok && read.value.files(fileField).length === 0) recallEncoding(visit, kept, texts);
   const posted = formOf(texts, visit.lang);
   if (!read.ok) {
     const asked = fieldsOf(declaration.form(visit, thing).questions, visit.lang);
@@ -326,7 +330,12 @@ async function answer<Thing, Done>(
     });
   } catch (error) {
     if (error instanceof EditedMeanwhile) return answer(submission, files);
-    throw error;
+    if (!(error instanceof UnknownEncoding)) throw error;
+    const [file] = files;
+    return askEncoding(visit, error, {
+      posted,
+      upload: file && { field: declaration.fileField ?? 'files', file },
+    });
   }
   if (!done.ok) {
     const latest = declaration.reloads ? await declaration.load(visit) : thing;

@@ -1,13 +1,14 @@
 // A browser empties the file fields of a form that is drawn again. This process keeps each picture for an hour, outside
 // the file store, and the form names it by a secret. No address serves it: it can only be sent again with the same form.
-import { Readable } from 'node:stream';
+// A file whose encoding is asked is kept in the same way.
 import { newSecret } from '../base/ids.ts';
 import { asDiskFull } from '../db/database-error.ts';
 import { type IncomingFile, receiveFile } from '../files/incoming-file.ts';
 import type { FileFields } from '../files/multipart.ts';
-import { type TemporaryFile, temporaryCopy } from '../files/temporary-file.ts';
+import { piecesOf, type TemporaryFile, temporaryCopy } from '../files/temporary-file.ts';
 import type { KeptPicture } from '../http/form.ts';
 import type { Visit } from '../http/visit.ts';
+import { encodingField } from '../tables/encoding.ts';
 
 export type FilesByField = ReadonlyMap<string, readonly IncomingFile[]>;
 
@@ -19,6 +20,8 @@ interface Entry {
   readonly sha256: string;
   readonly bytes: TemporaryFile;
   readonly until: number;
+  /** The last answer about its encoding. */
+  encoding?: string;
 }
 
 const keptMs = 3_600_000;
@@ -43,18 +46,27 @@ function drop(secret: string): void {
   entries.delete(secret);
 }
 
+/** The newest entry stays, whatever its size. */
 function dropOldest(bytesMax: number, among: (entry: Entry) => boolean): void {
   let size = 0;
   for (const [secret, entry] of [...entries].reverse()) {
     if (!among(entry)) continue;
+    const isNewest = size === 0;
     size += Math.max(entry.bytes.size, countedBytesMin);
-    if (size > bytesMax) drop(secret);
+    if (size > bytesMax && !isNewest) drop(secret);
   }
 }
 
+function secretOf(visit: Visit, { name, sha256 }: IncomingFile): string | undefined {
+  return [...entries].find(([, one]) => isOwn(one, visit) && one.sha256 === sha256 && one.name === name)?.[0];
+}
+
+export async function keepFile(visit: Visit, field: string, file: IncomingFile): Promise<KeptPicture> {
+  const secret = secretOf(visit, file) ?? (await keep(visit, file));
+  return { field, box: boxName(field), fileName: file.name, secret };
+}
+
 async function keep(visit: Visit, { name, sha256, open }: IncomingFile): Promise<string> {
-  for (const [secret, entry] of entries)
-    if (isOwn(entry, visit) && entry.sha256 === sha256 && entry.name === name) return secret;
   const { personId } = visit.viewer;
   const secret = newSecret();
   const bytes = await temporaryCopy(await open());
@@ -75,10 +87,11 @@ export async function keepPictures(
   const kept: KeptPicture[] = [];
   for (const field of fields) {
     const file = sent.get(field)?.[0];
-    if (!file || file.size > pictureBytesMax || !/\.(png|jpe?g|svg|webp|gif|avif)$/i.test(file.name))
-      continue;
+    if (!file) continue;
+    const isPicture = file.size <= pictureBytesMax && /\.(png|jpe?g|svg|webp|gif|avif)$/i.test(file.name);
+    if (!isPicture && !secretOf(visit, file)) continue;
     try {
-      kept.push({ field, box: boxName(field), fileName: file.name, secret: await keep(visit, file) });
+      kept.push(await keepFile(visit, field, file));
     } catch (error) {
       if (!asDiskFull(error)) throw error;
     }
@@ -93,6 +106,16 @@ export function takeSecret(texts: URLSearchParams, field: string): string | null
   return secret;
 }
 
+/** A form that comes back for another fault does not ask the encoding of its kept file again: the answer is added to its texts. */
+export function recallEncoding(visit: Visit, secret: string, texts: URLSearchParams): void {
+  const entry = entries.get(secret);
+  if (!entry || !isOwn(entry, visit)) return;
+  const encoding = texts.get(encodingField)?.slice(0, 20) ?? entry.encoding;
+  if (encoding === undefined) return;
+  entry.encoding = encoding;
+  texts.set(encodingField, encoding);
+}
+
 /** A kept picture, checked again as if it had just been sent. The caller discards it. */
 export async function keptPicture(
   visit: Visit,
@@ -101,11 +124,13 @@ export async function keptPicture(
 ): Promise<IncomingFile | null> {
   const entry = entries.get(secret);
   if (!entry || !isOwn(entry, visit)) return null;
-  // Read at once: the entry may be dropped while the copy is written.
-  const received = await receiveFile(
-    Readable.from([entry.bytes.read(0, entry.bytes.size)]),
-    entry.name,
-    limits,
-  );
-  return received.ok ? received.value : null;
+  // The entry may be dropped while the copy is written.
+  const pieces = piecesOf({
+    size: entry.bytes.size,
+    read: (at, length) => (entries.has(secret) ? entry.bytes.read(at, length) : Buffer.alloc(0)),
+  });
+  const received = await receiveFile(pieces, entry.name, limits);
+  if (received.ok && entries.has(secret)) return received.value;
+  if (received.ok) await received.value.discard();
+  return null;
 }

@@ -80,8 +80,8 @@ export const formWords = {
     en: (name: string) => `Keep “${name}”, unless I choose another file`,
   },
   pictureGone: {
-    fr: 'L’image envoyée n’est plus disponible. Sélectionnez-la de nouveau.',
-    en: 'The picture you sent is no longer available. Select it again.',
+    fr: 'Le fichier envoyé n’est plus disponible. Sélectionnez-le de nouveau.',
+    en: 'The file you sent is no longer available. Select it again.',
   },
   filesAgain: {
     fr: 'Si vous aviez choisi des fichiers, sélectionnez-les de nouveau : le navigateur ne les a pas conservés.',

@@ -3,6 +3,7 @@ import { addressWords } from '../base/pasted-address.ts';
 import { tidyValue } from '../base/text.ts';
 import { sourceOf } from '../tables/byte-source.ts';
 import { decodeText } from '../tables/decode-text.ts';
+import type { Encoding } from '../tables/encoding.ts';
 import { type SheetRow, sheetLimits } from '../tables/sheet.ts';
 import { isZip } from '../tables/zip.ts';
 import type { ImportRow } from './cells.ts';
@@ -96,11 +97,11 @@ const textBytesMax = 2_000_000;
  * Puts each line of a list of recipients in one cell, since its commas and semicolons separate no columns. A table is unchanged.
  * Throws a `SheetFault`.
  */
-export async function quoteAddressLines(bytes: Uint8Array): Promise<Uint8Array> {
+export async function quoteAddressLines(bytes: Uint8Array, encoding?: Encoding): Promise<Uint8Array> {
   const isText = !isZip(bytes) && bytes[0] !== 0xd0 && bytes[0] !== 0x25;
   if (!isText || bytes.length > textBytesMax) return bytes;
   let text = '';
-  for await (const piece of (await decodeText(sourceOf(bytes))).pieces()) text += piece;
+  for await (const piece of (await decodeText(sourceOf(bytes), encoding)).pieces()) text += piece;
   const lines = text.split('\n');
   const isList = (line: string): boolean =>
     line.includes('@')

@@ -10,6 +10,7 @@ import { readOnly, type Tx } from '../db/database.ts';
 import type { Form } from '../http/form.ts';
 import type { Visit } from '../http/visit.ts';
 import { reportProgress } from '../jobs/progress.ts';
+import type { Encoding } from '../tables/encoding.ts';
 import { isSummaryRow } from '../tables/layout.ts';
 import { type SheetHead, storeSheets } from '../tables/read-sheets.ts';
 import { isAboutHeader, sentColumns } from './answers.ts';
@@ -33,6 +34,7 @@ export interface Draft<Open> {
   readonly id: string;
   readonly open: Open;
   readonly bytes: Uint8Array;
+  readonly encoding: Encoding | undefined;
   /** What was stored for this file. */
   readonly made: Choices | null;
 }
@@ -62,14 +64,14 @@ export function askedReading(
 export async function readDraft<Place, Open extends { readonly place: Place }, Item, Event>(
   spec: ImportSpec<Place, Open, Item, Event>,
   visit: Visit,
-  { open: { place }, bytes, made }: Draft<Open>,
+  { open: { place }, bytes, encoding, made }: Draft<Open>,
   form?: Form,
 ): Promise<ReadDraft> {
   const hand = actionContextOf(visit);
   const target = await spec.target(hand, place);
   const earlier = await rememberedChoices(visit.ctx.db, target.name, spec.owner(hand, place));
   reportProgress(visit.ctx, 'reading');
-  const file = await storeSheets(bytes);
+  const file = await storeSheets(bytes, encoding);
   const { sheets } = file.seen;
   const asked = askedReading(visit, made, form);
   const sheet = present(sheetOf(target, sheets, asked.sheet), 'a file that was read has a sheet');

@@ -9,6 +9,7 @@ import { formatInstant } from '../dates/instant.ts';
 import type { Tx } from '../db/database.ts';
 import { actScreens, type Sent } from '../forms/act-screens.tsx';
 import { type DeclaredForm, declareForm } from '../forms/declare-form.tsx';
+import { askEncoding } from '../forms/encoding/question.tsx';
 import { codeOf, type FormRefusal } from '../forms/faults.ts';
 import { idempotencyKey } from '../forms/idempotency-key.tsx';
 import { redirect } from '../http/answers.ts';
@@ -18,6 +19,8 @@ import { type ActScreens, at, form } from '../http/route-line.ts';
 import { found } from '../http/stop.ts';
 import type { Screen, Visit } from '../http/visit.ts';
 import { reportProgress } from '../jobs/progress.ts';
+import { UnknownEncoding } from '../tables/decode-text.ts';
+import { sentEncoding } from '../tables/encoding.ts';
 import { tableExtensions, tableUpload } from '../tables/upload.ts';
 import { DataTable } from '../ui/data-table.tsx';
 import { page } from '../ui/page.tsx';
@@ -72,7 +75,7 @@ interface Step<Event> {
   work?(tx: Tx): ImportResult<ImportChange & { readonly events?: readonly Event[] }>;
 }
 
-class StoredImportPages<Place, Source, Item, Event> {
+class StoredImportPages<Place, Source extends object, Item, Event> {
   readonly #spec: StoredImportSpec<Place, Source, Item, Event>;
   readonly #refusals: Readonly<Record<string, Said>>;
   readonly abandonment: DeclaredForm<OpenImport<Place, Source>>;
@@ -119,7 +122,8 @@ class StoredImportPages<Place, Source, Item, Event> {
   }
 
   #draft(open: OpenImport<Place, Source>): Draft<OpenImport<Place, Source>> {
-    return { id: open.stored.id, open, bytes: bytesOf(open.stored), made: open.stored.choices };
+    const { id, encoding, choices } = open.stored;
+    return { id, open, bytes: bytesOf(open.stored), encoding, made: choices };
   }
 
   #change(
@@ -158,7 +162,8 @@ class StoredImportPages<Place, Source, Item, Event> {
   async #start(visit: Visit, place: Place, { files: [file], form: sent, once }: Sent): ImportResult<string> {
     const spec = this.#spec;
     const source = await spec.readSource(sent, place, visit);
-    const bytes = await readTableUpload(file, { field: 'file', lang: visit.lang });
+    const encoding = sentEncoding(sent);
+    const bytes = await readTableUpload(file, { field: 'file', lang: visit.lang, encoding });
     if (!file || !bytes.ok || !source.ok)
       return refuse(...(bytes.ok ? [] : bytes.refusals), ...(source.ok ? [] : source.refusals));
     const now = visit.ctx.now();
@@ -169,6 +174,7 @@ class StoredImportPages<Place, Source, Item, Event> {
       file_sha256: file.sha256,
       file: Buffer.from(bytes.value).toString('base64'),
       source: source.value,
+      encoding,
       at: now,
     };
     const work = async (tx: Tx): ImportResult<readonly Event[]> => {
@@ -260,8 +266,24 @@ class StoredImportPages<Place, Source, Item, Event> {
     const open = await this.#load(visit);
     if (open.stored.state !== 'draft') return redirect(visit, this.#path(open));
     const sent = visit.request.method === 'POST' ? await visit.form() : undefined;
-    return this.#review(visit, open, { step: 'colonnes', sent });
+    const encoding = sent && !open.stored.encoding && sentEncoding(sent);
+    if (!encoding) return this.#review(visit, open, { step: 'colonnes', sent });
+    const work = async (): ImportResult<ImportChange> => ok({ encoding });
+    await this.#change(visit, open, { from: 'draft', to: 'draft', event: 'previewed', once: null, work });
+    return this.#review(visit, await this.#load(visit), { step: 'colonnes', sent });
   };
+
+  /** A draft that was stored before release 0.11 has no encoding, which is then asked. */
+  askingEncoding(screen: Screen): Screen {
+    return async (visit) => {
+      try {
+        return await screen(visit);
+      } catch (error) {
+        if (!(error instanceof UnknownEncoding)) throw error;
+        return askEncoding(visit, error, { path: `${this.#path(await this.#load(visit))}/colonnes` });
+      }
+    };
+  }
 
   readonly confirm: Screen = async (visit) => {
     const spec = this.#spec;
@@ -317,20 +339,21 @@ class StoredImportPages<Place, Source, Item, Event> {
 }
 
 /** The upload at `path`, and each import at `<path>/:id`. */
-export function storedImportRoutes<Place, Source, Item, Event>(
+export function storedImportRoutes<Place, Source extends object, Item, Event>(
   path: string,
   gate: Gate,
   spec: StoredImportSpec<Place, Source, Item, Event>,
 ): Route[] {
   const pages = new StoredImportPages(spec);
   const job = { job: true };
+  const [show, columns] = [pages.askingEncoding(pages.show), pages.askingEncoding(pages.columns)];
   return [
     ...form(path, gate, pages.uploadForm(), { ...job, unconfirmed: true }),
-    at('GET', `${path}/:id`, gate, pages.show, job),
-    at('GET', `${path}/:id/colonnes`, gate, pages.columns, { ...job, unconfirmed: true }),
-    at('POST', `${path}/:id/colonnes`, gate, pages.columns, job),
-    at('POST', `${path}/:id/application`, gate, pages.confirm, job),
-    at('POST', `${path}/:id/abandon`, gate, pages.abandonment.postOn(pages.show)),
-    at('POST', `${path}/:id/annulation`, gate, pages.undoing.postOn(pages.show), job),
+    at('GET', `${path}/:id`, gate, show, job),
+    at('GET', `${path}/:id/colonnes`, gate, columns, { ...job, unconfirmed: true }),
+    at('POST', `${path}/:id/colonnes`, gate, columns, job),
+    at('POST', `${path}/:id/application`, gate, pages.askingEncoding(pages.confirm), job),
+    at('POST', `${path}/:id/abandon`, gate, pages.abandonment.postOn(show)),
+    at('POST', `${path}/:id/annulation`, gate, pages.undoing.postOn(show), job),
   ];
 }

@@ -5,6 +5,7 @@ import { isId } from '../base/ids.ts';
 import type { Ctx } from '../context/ctx.ts';
 import type { Tx } from '../db/database.ts';
 import type { Jsonb } from '../db/parameters.ts';
+import type { Encoding } from '../tables/encoding.ts';
 import { sheetsHold } from '../tables/search-sheets.ts';
 import type { Choices } from './target.ts';
 
@@ -25,7 +26,11 @@ export type ImportTable = `${string}.past_import`;
 type Tables = Record<ImportTable, Columns>;
 
 /** `source` is what the upload form said about the file; `added` names the records that it added. */
-export type StoredImport<Source> = Omit<Selectable<Columns>, 'source'> & { readonly source: Source };
+export type StoredImport<Source> = Omit<Selectable<Columns>, 'source'> & {
+  readonly source: Source;
+  /** As somebody named it. It is stored as a member of `source`. */
+  readonly encoding?: Encoding | undefined;
+};
 export type ListedImport<Source> = Pick<StoredImport<Source>, 'id' | 'state' | 'file_name' | 'source' | 'at'>;
 export type ImportState = Columns['state'];
 
@@ -52,7 +57,10 @@ export async function findImport<Source>(
 ): Promise<StoredImport<Source> | null> {
   if (!isId(id)) return null;
   const query = db.withTables<Tables>().selectFrom(table).selectAll().where('id', '=', id);
-  return ((await query.executeTakeFirst()) ?? null) as StoredImport<Source> | null;
+  const row = await query.executeTakeFirst();
+  if (!row) return null;
+  const { encoding, ...source } = row.source as { readonly encoding?: Encoding };
+  return { ...row, source: source as Source, encoding };
 }
 
 export function bytesOf({ file }: StoredImport<unknown>): Uint8Array {
@@ -63,7 +71,7 @@ export function bytesOf({ file }: StoredImport<unknown>): Uint8Array {
 export async function addDraft(
   tx: Tx,
   table: ImportTable,
-  draft: Omit<StoredImport<unknown>, 'state' | 'choices' | 'added'>,
+  { encoding, ...draft }: Omit<StoredImport<object>, 'state' | 'choices' | 'added'>,
 ): Promise<void> {
   const db = tx.withTables<Tables>();
   await db
@@ -74,7 +82,13 @@ export async function addDraft(
     .execute();
   await db
     .insertInto(table)
-    .values({ ...draft, state: 'draft', source: JSON.stringify(draft.source), choices: 'null', added: '[]' })
+    .values({
+      ...draft,
+      state: 'draft',
+      source: JSON.stringify({ ...draft.source, encoding }),
+      choices: 'null',
+      added: '[]',
+    })
     .execute();
 }
 
@@ -86,6 +100,7 @@ export async function lockState(tx: Tx, table: ImportTable, id: string): Promise
 export interface ImportChange {
   readonly choices?: Choices;
   readonly added?: readonly string[];
+  readonly encoding?: Encoding;
 }
 
 export async function updateImport(
@@ -93,7 +108,7 @@ export async function updateImport(
   table: ImportTable,
   id: string,
   state: ImportState,
-  { choices, added }: ImportChange,
+  { choices, added, encoding }: ImportChange,
 ): Promise<void> {
   await tx
     .withTables<Tables>()
@@ -102,6 +117,7 @@ export async function updateImport(
       state,
       ...(state !== 'draft' && { file: null }),
       ...(choices && { choices: JSON.stringify(choices) }),
+      ...(encoding && { source: sql`source || jsonb_build_object('encoding', ${encoding}::text)` }),
       ...(added && { added: JSON.stringify(added) }),
     })
     .where('id', '=', id)

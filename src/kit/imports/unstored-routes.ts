@@ -6,6 +6,7 @@ import { newId } from '../base/ids.ts';
 import { ok, refuse } from '../base/result.ts';
 import { actionContextOf } from '../context/action-context.ts';
 import { actScreens } from '../forms/act-screens.tsx';
+import { askEncoding } from '../forms/encoding/question.tsx';
 import { codeOf, type FormRefusal, faultsOf } from '../forms/faults.ts';
 import { idempotencyKey } from '../forms/idempotency-key.tsx';
 import { fieldsOf } from '../forms/questions.tsx';
@@ -16,6 +17,8 @@ import type { Gate, Route } from '../http/route.ts';
 import { type ActScreens, at, form } from '../http/route-line.ts';
 import { Stop } from '../http/stop.ts';
 import type { Screen, Visit } from '../http/visit.ts';
+import { UnknownEncoding } from '../tables/decode-text.ts';
+import { encodingField, sentEncoding } from '../tables/encoding.ts';
 import { sheetFaultSentence } from '../tables/messages.ts';
 import { SheetFault } from '../tables/sheet.ts';
 import { tableExtensions, tableUpload } from '../tables/upload.ts';
@@ -65,7 +68,7 @@ function unpack(packed: string): Buffer {
 
 function draftOf<Place>(visit: Visit, place: Place, bytes: Uint8Array, sent: Form): Unstored<Place> {
   const id = newId(visit.ctx.now());
-  return { id, open: { place, id, sent }, bytes, made: null };
+  return { id, open: { place, id, sent }, bytes, encoding: sentEncoding(sent), made: null };
 }
 
 interface Drawn {
@@ -93,7 +96,13 @@ async function draw<Place, Item, Event>(
   return draftPage(spec, visit, draft.open, planned, {
     fileName,
     path: `${spec.path(place)}/${spec.names.post}`,
-    hidden: { ...Object.fromEntries(carried), ...forProgram, file: packed, fileName },
+    hidden: {
+      ...Object.fromEntries(carried),
+      ...forProgram,
+      ...(draft.encoding && { [encodingField]: draft.encoding }),
+      file: packed,
+      fileName,
+    },
     sent,
     needsAnswers: skipsPage(sent) && !forProgram,
     refusals,
@@ -146,7 +155,7 @@ function uploadForm<Place, Item, Event>(spec: UnstoredImportSpec<Place, Item, Ev
       if (pasted && file) return refuse({ field, code: 'FILE_UNREAD', sentence: uploadWords.notBoth[lang] });
       const bytes = pasted
         ? await readTableBytes(Buffer.from(pasted), { field: 'pasted', lang }, reduce)
-        : await readTableUpload(file, { field, lang }, reduce);
+        : await readTableUpload(file, { field, lang, encoding: sentEncoding(sent) }, reduce);
       if (!bytes.ok) return bytes;
       const packed = bytes.value.length > bytesMax ? null : deflateSync(bytes.value).toString('base64url');
       if (packed === null || packed.length > packedMax)
@@ -184,7 +193,13 @@ export async function postUnstored<Place, Item, Event>(
         en: sheetFaultSentence(error, 'en'),
       });
     });
-  const read = await readAgain();
+  let read: ReadDraft;
+  try {
+    read = await readAgain();
+  } catch (error) {
+    if (!(error instanceof UnknownEncoding)) throw error;
+    return askEncoding(visit, error, { posted: sent });
+  }
   const shown = { packed, fileName: sent.text('fileName').slice(0, 200).toWellFormed(), sent };
   if (sent.text('act') !== 'import' || openFaults(read.review).length > 0)
     return draw(spec, visit, draft, { ...shown, read });

@@ -6,6 +6,9 @@ import * as fc from 'fast-check';
 import { caseBytes } from '../../../test/harness/cases.ts';
 import { odsOf, odsTable, textOf } from '../../../test/harness/table-forms.ts';
 import { packedZip, workbookOf } from '../../../test/harness/workbook.ts';
+import { present } from '../base/result.ts';
+import { UnknownEncoding } from './decode-text.ts';
+import { type Encoding, encodingNamed } from './encoding.ts';
 import { sheetFaultSentence } from './messages.ts';
 import { headingReader, openTable } from './read-table.ts';
 import { SheetFault } from './sheet.ts';
@@ -16,8 +19,8 @@ const header = ['Nom', 'Commune', 'Note'];
 const known = headingReader({ name: ['nom'], town: ['commune'], note: ['note'] });
 
 /** The header and the rows, each as wide as the header. */
-async function read(bytes: Uint8Array): Promise<string[][]> {
-  const table = await openTable(bytes, { known });
+async function read(bytes: Uint8Array, encoding?: Encoding): Promise<string[][]> {
+  const table = await openTable(bytes, { known, encoding });
   const rows = [[...table.header.cells]];
   for await (const { cells } of table.rows(() => {}))
     rows.push(table.header.cells.map((_, at) => cells[at] ?? ''));
@@ -111,7 +114,10 @@ for (const [encodings, words] of [
       fc.boolean(),
       async (rows, titles, notes, form, zipped) => {
         const bytes = textOf([...titles, header, ...rows, ...notes], form);
-        assert.deepEqual(await read(zipped ? packedZip({ 'a.csv': bytes }) : bytes), [header, ...rows]);
+        assert.deepEqual(
+          await read(zipped ? packedZip({ 'a.csv': bytes }) : bytes, encodingNamed(form.encoding)),
+          [header, ...rows],
+        );
       },
     );
     await fc.assert(property, { seed, numRuns: 200 });
@@ -162,7 +168,11 @@ function mutated(bytes: Uint8Array, changes: readonly (readonly [number, number,
 
 async function readsOrRefuses(bytes: Uint8Array): Promise<void> {
   try {
-    assert.ok((await read(bytes)).flat().every((text) => !text.includes('\u0000')));
+    const rows = await read(bytes).catch((error: unknown) => {
+      if (!(error instanceof UnknownEncoding)) throw error;
+      return read(bytes, present(error.readings[0], 'a question has a reading').encoding);
+    });
+    assert.ok(rows.flat().every((text) => !text.includes('\u0000')));
   } catch (error) {
     if (!(error instanceof SheetFault)) throw error;
     assert.match(sheetFaultSentence(error, 'fr'), /\p{L}{4}/u);

@@ -1,6 +1,5 @@
 import { CsvQuoteOpen, type CsvRecord, CsvRecords } from '../formats/csv-records.ts';
-import type { ByteSource } from './byte-source.ts';
-import { type DecodedText, decodeText } from './decode-text.ts';
+import type { DecodedText } from './decode-text.ts';
 import { detectSeparator, separatorLine } from './separator.ts';
 import { type Sheet, SheetFault, type SheetRow, sheetLimits } from './sheet.ts';
 
@@ -8,9 +7,8 @@ const headLength = 64_000;
 /** A spreadsheet program may save its whole grid, as empty cells. */
 const gridRows = 1_048_576;
 
-/** A table in text (RFC 4180), with its encoding and separator detected. Without a limit on rows, it has none on cells. */
-export async function openCsv(bytes: ByteSource, name: string, rowsMax: number): Promise<Sheet> {
-  const text = await decodeText(bytes);
+/** A table in text (RFC 4180), with its separator detected. Without a limit on rows, it has none on cells. */
+export async function openCsv(text: DecodedText, name: string, rowsMax: number): Promise<Sheet> {
   let head = '';
   for await (const piece of text.pieces()) {
     head += piece;

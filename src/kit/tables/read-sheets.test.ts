@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { packedZip, workbookOf } from '../../../test/harness/workbook.ts';
+import { UnknownEncoding } from './decode-text.ts';
 import { headRows, lookAtSheets, openSheets } from './read-sheets.ts';
+import { sheetsHold } from './search-sheets.ts';
 import { columnLetters, columnNumber, type SheetFault, type SheetRow, sheetLimits } from './sheet.ts';
 
 const text = (value: string) => new TextEncoder().encode(value);
@@ -44,44 +46,69 @@ for (const [what, bytes] of [
   ['bars', text(table('|', '\n'))],
   ['UTF-16 little-endian with its mark', utf16(table(';', '\r\n'), 'le', 'marked')],
   ['UTF-16 big-endian with its mark', utf16(table(';', '\n'), 'be', 'marked')],
-  ['UTF-16 without its mark', utf16(table(';', '\n'), 'le', 'bare')],
 ] as const) {
   test(`the same table in ${what}: the same rows, with the lines of the file`, async () => {
     assert.deepEqual(await rowsOf(bytes), expected);
   });
 }
 
-test('windows-1252 is read as such, and said', async () => {
-  const bytes = latin('Nom;Ville\r\nÉlan;Échirolles\r\nC\u009cur;Meylan \u0096 Inovallée\r\n');
-  const seen = await lookAtSheets(bytes);
+async function questionOn(bytes: Uint8Array): Promise<[string[], number | null]> {
+  const error: unknown = await lookAtSheets(bytes).catch((thrown: unknown) => thrown);
+  assert.ok(error instanceof UnknownEncoding);
+  return [error.readings.map((one) => `${one.encoding} ${one.text}`), error.changesAt];
+}
+
+test('a text that is not UTF-8 is asked about with one of its lines, then read as named', async () => {
+  const bytes = latin('Nom;Ville\r\nÉlan;Die\r\nC\u009cur;Meylan \u0096 Inovallée\r\n');
+  assert.deepEqual(await questionOn(bytes), [
+    ['windows-1252 Élan;Die', 'macintosh …lan;Die', 'cp850 ╔lan;Die'],
+    null,
+  ]);
+  const seen = await lookAtSheets(
+    packedZip({ 'a.csv': 'Nom\nÉon', 'b.csv': Buffer.from(bytes) }),
+    'windows-1252',
+  );
   assert.equal(seen.notes.encoding, 'windows-1252');
-  assert.deepEqual(seen.sheets[0]?.head[2]?.cells, ['Cœur', 'Meylan – Inovallée']);
+  assert.deepEqual(
+    seen.sheets.map(({ head }) => head.at(-1)?.cells),
+    [['Éon'], ['Cœur', 'Meylan – Inovallée']],
+  );
 });
 
-test('two lists pasted together: each line in its own encoding, the minority named', async () => {
-  const bytes = Buffer.concat([
-    text('Nom;Ville\nÉlan;Échirolles\nÉtoile;Échirolles\n'),
-    latin('Éclair;Échirolles\n'),
-    text('Éon;Échirolles\n'),
-  ]);
-  const { notes, sheets } = await lookAtSheets(bytes);
-  assert.deepEqual(notes, { encoding: 'mixed', oddLines: [4], oddLineCount: 1, separator: ';' });
-  assert.deepEqual(
-    sheets[0]?.head.map((row) => row.cells[0]),
-    ['Nom', 'Élan', 'Étoile', 'Éclair', 'Éon'],
-  );
+test('the line that is shown tells ISO-8859-15 from Windows-1252, if one does', async () => {
+  const [readings] = await questionOn(latin('Nom\nÉlan\nC\u00bdur\n'));
+  assert.deepEqual([readings[0], readings.at(-1)], ['windows-1252 C½ur', 'iso-8859-15 Cœur']);
+});
+
+test('a byte-order mark is believed, and UTF-16 without one is asked about', async () => {
+  const marked = await lookAtSheets(utf16(table(';', '\n'), 'be', 'marked'), 'windows-1252');
+  assert.deepEqual(marked.sheets[0]?.head, expected);
+  const bare = utf16(table(';', '\n'), 'le', 'bare');
+  assert.deepEqual(await questionOn(bare), [['utf-16le Nom;Ville'], null]);
+  assert.deepEqual((await lookAtSheets(bare, 'utf-16le')).sheets[0]?.head, expected);
+});
+
+test('two lists pasted together: the question names the line at which the encoding changes', async () => {
+  const [utf8, other] = [text('Nom\nÉlan\nFin\n'), latin('Éclair\n')];
+  assert.equal((await questionOn(Buffer.concat([utf8, other])))[1], 4);
+  assert.equal((await questionOn(Buffer.concat([other, utf8])))[1], 3);
+});
+
+test('an erased address is found in a file of any encoding', async () => {
+  const list = 'Nom;Mail\nZoé;zoe@exemple.invalid\n';
+  for (const bytes of [latin(list), utf16(list, 'le', 'bare'), utf16(list, 'be', 'bare')]) {
+    assert.ok(await sheetsHold(bytes, ['zoe@exemple.invalid']));
+    assert.ok(!(await sheetsHold(bytes, ['yann@exemple.invalid'])));
+  }
+  assert.ok(await sheetsHold(latin('Mail\nzo\u008e@exemple.invalid'), ['zoé@exemple.invalid']));
 });
 
 test('a character or a line end that two pieces of the file share is read whole', async () => {
   for (let shift = 0; shift < 8; shift += 1) {
     const start = text(`${`${'x'.repeat(32_762)}\r\n`.repeat(2)}${'y'.repeat(shift)}é🚀\r\n`);
-    assert.equal((await lookAtSheets(start)).notes.encoding, 'utf-8');
-    const { notes, sheets } = await lookAtSheets(Buffer.concat([start, latin('Éclair')]));
-    assert.deepEqual(notes.oddLines, [4]);
-    assert.deepEqual(sheets[0]?.head.slice(2), [
-      { line: 3, cells: [`${'y'.repeat(shift)}é🚀`] },
-      { line: 4, cells: ['Éclair'] },
-    ]);
+    const { sheets } = await lookAtSheets(start);
+    assert.deepEqual(sheets[0]?.head.slice(2), [{ line: 3, cells: [`${'y'.repeat(shift)}é🚀`] }]);
+    assert.equal((await questionOn(Buffer.concat([start, latin('Éclair')])))[1], 4);
   }
 });
 

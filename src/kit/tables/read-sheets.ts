@@ -1,5 +1,7 @@
 import { TemporaryFile } from '../files/temporary-file.ts';
 import { type ByteSource, type FileBytes, partOf, sourceOf } from './byte-source.ts';
+import { decodeText } from './decode-text.ts';
+import type { Encoding } from './encoding.ts';
 import { Budget } from './grid.ts';
 import { filledCount } from './layout.ts';
 import { noNotes, type ReadingNotes, type Sheet, SheetFault, type SheetRow, sheetLimits } from './sheet.ts';
@@ -8,11 +10,12 @@ import { type Allowance, type Archive, isZip, openZip } from './zip.ts';
 
 /**
  * The sheets of a CSV, TSV, XLSX or ODS file, or of a zip of those. The content tells which it is, not the name.
- * Throws a `SheetFault`, as reading the rows may. Each format's code is loaded when it is needed.
+ * Throws `UnknownEncoding`, or a `SheetFault` as reading the rows may. Each format's code is loaded when it is needed.
  * What is unpacked goes to `unpacked`, which the caller may close once the rows are read.
  */
 export function openSheets(
   bytes: FileBytes,
+  encoding?: Encoding,
   rowsMax: number = sheetLimits.rows,
   unpacked: TemporaryFile = new TemporaryFile('table'),
 ): Promise<Sheet[]> {
@@ -24,6 +27,7 @@ export function openSheets(
     new Budget(withHead, unpacked),
     { bytes: sheetLimits.expandedBytes },
     withHead,
+    encoding,
   );
 }
 
@@ -33,13 +37,15 @@ async function open(
   budget: Budget,
   allowance: Allowance,
   rowsMax: number,
+  encoding: Encoding | undefined,
   depth = 0,
 ): Promise<Sheet[]> {
   const start = bytes.read(0, 4);
   const signature = start.toString('hex');
   if (signature === 'd0cf11e0') throw new SheetFault('SHEET_OLD_EXCEL');
   if (signature === '25504446') throw new SheetFault('SHEET_NOT_TEXT');
-  if (!isZip(start)) return [await (await import('./read-csv.ts')).openCsv(bytes, name, rowsMax)];
+  if (!isZip(start))
+    return [await (await import('./read-csv.ts')).openCsv(await decodeText(bytes, encoding), name, rowsMax)];
   const archive = await openZip(bytes, allowance);
   const sheets = await openWorkbook(archive, budget);
   if (sheets !== null)
@@ -52,7 +58,15 @@ async function open(
   const found: Sheet[][] = [];
   for (const file of files)
     found.push(
-      await open(await unpack(archive, file, budget.file), file, budget, allowance, rowsMax, depth + 1),
+      await open(
+        await unpack(archive, file, budget.file),
+        file,
+        budget,
+        allowance,
+        rowsMax,
+        encoding,
+        depth + 1,
+      ),
     );
   return found.flat();
 }
@@ -108,10 +122,14 @@ export interface StoredSheets {
 }
 
 /** Reads a whole file once, or `only` the sheet of that name, and keeps its rows out of memory. Throws a `SheetFault`. */
-export async function storeSheets(bytes: FileBytes, only?: string): Promise<StoredSheets> {
+export async function storeSheets(
+  bytes: FileBytes,
+  encoding?: Encoding,
+  only?: string,
+): Promise<StoredSheets> {
   const [unpacked, file] = [new TemporaryFile('table'), new TemporaryFile('table')];
   try {
-    const opened = await openSheets(bytes, sheetLimits.rows, unpacked);
+    const opened = await openSheets(bytes, encoding, sheetLimits.rows, unpacked);
     const sheets: SheetHead[] = [];
     const rows = new Map<string, StoredRows>();
     for (const sheet of opened.filter(({ name }) => name === (only ?? name))) {
@@ -121,7 +139,9 @@ export async function storeSheets(bytes: FileBytes, only?: string): Promise<Stor
     }
     if (only === undefined && sheets.every((sheet) => sheet.rowCount === 0))
       throw new SheetFault('SHEET_EMPTY');
-    return { seen: { sheets, notes: opened[0]?.notes ?? noNotes }, rows };
+    // The notes keep the named encoding, even if only a later file of a zip needed it.
+    const noted = opened.find(({ notes }) => notes.encoding === encoding) ?? opened[0];
+    return { seen: { sheets, notes: noted?.notes ?? noNotes }, rows };
   } catch (error) {
     await file.close();
     throw error;
@@ -164,6 +184,6 @@ async function storeSheet(sheet: Sheet, file: TemporaryFile): Promise<{ head: Sh
 }
 
 /** The sheets of a file, how many rows each has, and the first of them. Throws a `SheetFault`. */
-export async function lookAtSheets(bytes: FileBytes): Promise<SheetsSeen> {
-  return (await storeSheets(bytes)).seen;
+export async function lookAtSheets(bytes: FileBytes, encoding?: Encoding): Promise<SheetsSeen> {
+  return (await storeSheets(bytes, encoding)).seen;
 }

@@ -1,4 +1,5 @@
 import { plainWords } from '../base/text.ts';
+import type { Encoding } from './encoding.ts';
 import {
   filledCount,
   findHeader,
@@ -17,6 +18,7 @@ export interface TableOptions {
   readonly key?: string;
   /** By default 100,000. Infinity also lifts a CSV file's limits on columns and cells. */
   readonly rowsMax?: number;
+  readonly encoding?: Encoding | undefined;
 }
 
 export interface OpenTable {
@@ -30,7 +32,7 @@ export interface OpenTable {
 
 /** The table of a file, for callers that do not ask which sheet and header to take. Throws a `SheetFault`. */
 export async function openTable(bytes: Uint8Array, options: TableOptions): Promise<OpenTable> {
-  const sheets = await openSheets(bytes, options.rowsMax);
+  const sheets = await openSheets(bytes, options.encoding, options.rowsMax);
   const visible = sheets.filter((sheet) => !sheet.hidden);
   const found: { sheet: Sheet; header: SheetRow; known: number }[] = [];
   for (const sheet of visible.length > 0 ? visible : sheets) {

@@ -1,6 +1,7 @@
 // An import reads its file at the upload, on the page of columns and at its post. The rows are kept between those steps.
 import { createCache } from '../cache/cache.ts';
 import { temporaryCopy } from '../files/temporary-file.ts';
+import type { Encoding } from './encoding.ts';
 import { type StoredSheets, storeSheets } from './read-sheets.ts';
 
 type OpenFile = () => AsyncIterable<Uint8Array> | Promise<AsyncIterable<Uint8Array>>;
@@ -9,20 +10,30 @@ const recent = createCache<StoredSheets>(2);
 const keptMs = 10 * 60_000;
 
 /** The sheets of the file with this hash, or at least the one named `only`. Throws a `SheetFault`. */
-export function recentSheets(sha256: string, open: OpenFile, only?: string): Promise<StoredSheets> {
-  const key = only === undefined || recent.peek(sha256) ? sha256 : `${sha256} ${only}`;
+export function recentSheets(
+  sha256: string,
+  open: OpenFile,
+  encoding?: Encoding,
+  only?: string,
+): Promise<StoredSheets> {
+  const whole = keyOf(sha256, encoding);
+  const key = only === undefined || recent.peek(whole) ? whole : `${whole} ${only}`;
   return recent.get(key, '', async () => {
     const file = await temporaryCopy(await open());
-    const sheets = await storeSheets(file, only).finally(() => file.close());
+    const sheets = await storeSheets(file, encoding, only).finally(() => file.close());
     forgetLater(key);
     return sheets;
   });
 }
 
 /** An upload is always read, so that its time does not tell whether somebody else has just sent the same file. */
-export function uploadedSheets(sha256: string, open: OpenFile): Promise<StoredSheets> {
-  recent.delete(sha256);
-  return recentSheets(sha256, open);
+export function uploadedSheets(sha256: string, open: OpenFile, encoding?: Encoding): Promise<StoredSheets> {
+  recent.delete(keyOf(sha256, encoding));
+  return recentSheets(sha256, open, encoding);
+}
+
+function keyOf(sha256: string, encoding?: Encoding): string {
+  return `${sha256}/${encoding ?? ''}`;
 }
 
 /** Apart, so that the timer holds nothing but the key. */

@@ -43,16 +43,14 @@ export interface SheetRow {
   readonly hidden?: boolean;
 }
 
-/** How a text file was read. It is shown, so that a wrong guess is seen before anything is written. */
+/** How a text file was read. It is shown before anything is written. */
 export interface ReadingNotes {
+  /** `mixed` is only found in imports stored before release 0.11. */
   readonly encoding: Encoding | 'mixed' | null;
-  /** The first lines that are not in the encoding of the others. */
-  readonly oddLines: readonly number[];
-  readonly oddLineCount: number;
   readonly separator: string | null;
 }
 
-export const noNotes: ReadingNotes = { encoding: null, oddLines: [], oddLineCount: 0, separator: null };
+export const noNotes: ReadingNotes = { encoding: null, separator: null };
 
 /** A sheet of a workbook, a file of an archive, or a whole CSV file, which has no name. */
 export interface Sheet {

@@ -19,6 +19,8 @@ import {
   type Rewording,
   withProposedAnswers,
 } from '#kit/questionnaire/follow-question.ts';
+import { wholeText } from '#kit/tables/decode-text.ts';
+import { sentEncoding } from '#kit/tables/encoding.ts';
 import { callTemplates } from '../call-editor/queries.ts';
 import type { ReadEdition } from '../calls/call-file.rules.ts';
 import { publishCallWords } from '../calls/editor.messages.ts';
@@ -102,7 +104,7 @@ async function readContent(
   }
   if (source !== 'file') return refuse({ field: 'source', code: 'NOT_OFFERED' });
   if (!file) return refuse({ field: 'files', code: 'FILE_MISSING' });
-  const read = readCallText(await readFile(file.path, 'utf8'));
+  const read = readCallText((await wholeText(await readFile(file.path), sentEncoding(form))) ?? '');
   if (read.ok) return read;
   const w = inLang(publishCallWords, lang);
   return refuse(

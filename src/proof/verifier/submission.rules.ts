@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { firstIssueOnly, JsonTooLarge, parseBoundedJson } from '#kit/formats/bounded-json.ts';
-import { utf16Of } from '#kit/tables/encoding.ts';
+import { unicodeText } from '#kit/tables/encoding.ts';
 import {
   type Credential,
   type CredentialType,
@@ -36,7 +36,7 @@ const bundleShape = z.object({
 /** Undefined when the bytes are not JSON, null when it is too large. PowerShell saves a download as UTF-16. */
 export function parseJson(bytes: Uint8Array): unknown {
   try {
-    return parseBoundedJson(new TextDecoder(utf16Of(bytes) ?? 'utf-8').decode(bytes));
+    return parseBoundedJson(unicodeText(bytes));
   } catch (error) {
     return error instanceof JsonTooLarge ? null : undefined;
   }

@@ -147,6 +147,7 @@ async function importsDirectory(lead: Visitor): Promise<void> {
 async function importsLaureates(lead: Visitor): Promise<void> {
   const columns = await beginImport(lead, await rawList('laureats.csv'), {
     name: 'laureats.csv',
+    encoding: 'windows-1252',
     source: laureates,
   });
   assert.match(columns.text, /WINDOWS-1252/);

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
+import type { Encoding } from '#kit/tables/encoding.ts';
 import { caseBytes } from '../../../test/harness/cases.ts';
 import {
   beginImport,
@@ -17,8 +18,8 @@ import { storedActors } from '../fields/queries.ts';
 
 const leadOf = (world: World): Promise<Visitor> => world.enter('mandate/territory-lead');
 /** Each file is its own source: the columns chosen for a source are proposed again for its next file. */
-const preview = (lead: Visitor, name: string): Promise<SeenPage> =>
-  judgeList(lead, caseBytes(`actors/${name}`), { name, source: { title: name } });
+const preview = (lead: Visitor, name: string, encoding?: Encoding): Promise<SeenPage> =>
+  judgeList(lead, caseBytes(`actors/${name}`), { name, encoding, source: { title: name } });
 const proposals = (page: SeenPage) => page.form('Aperçu').fields;
 
 /** What each match of a pattern captures in the preview. */
@@ -58,7 +59,9 @@ onPeople('every form of the reference list gives its names and dates', async (wo
     const page = await preview(lead, name);
     assert.deepEqual([namesIn(page), datesIn(page)], [names, founded], name);
   }
-  for (const name of ['mac-roman.csv', 'ms-dos.csv', 'hidden-sheet.xlsx', 'contact-before-company.csv'])
+  assert.deepEqual(namesIn(await preview(lead, 'mac-roman.csv', 'macintosh')), names);
+  assert.deepEqual(namesIn(await preview(lead, 'ms-dos.csv', 'cp850')), names);
+  for (const name of ['hidden-sheet.xlsx', 'contact-before-company.csv'])
     assert.deepEqual(namesIn(await preview(lead, name)), names, name);
   assert.match(
     (await sendList(lead, caseBytes('actors/hidden-sheet.xlsx'), 'a.xlsx')).text,

@@ -8,7 +8,8 @@ import type { Tx } from '#kit/db/database.ts';
 import { unpackSheets } from '#kit/imports/packed-columns.ts';
 import { type ChosenRows, readRows } from '#kit/imports/rows.ts';
 import type { Choices, ImportTarget } from '#kit/imports/target.ts';
-import type { SheetHead, StoredSheets } from '#kit/tables/read-sheets.ts';
+import { type Encoding, encodingNamed } from '#kit/tables/encoding.ts';
+import type { SheetHead, SheetsSeen, StoredSheets } from '#kit/tables/read-sheets.ts';
 import { recentSheets } from '#kit/tables/recent-files.ts';
 import { importFieldNames } from '../actors/fields.messages.ts';
 import { actorFields } from '../fields/queries.ts';
@@ -20,10 +21,15 @@ import { leftOverColumns } from './choices.queries.ts';
 import type { ImportNow } from './queries.ts';
 
 /** The sheets of a kept file, or at least the one named `only`. Throws a `SheetFault`. */
-export function sheetsOfFile(ctx: Ctx, sha256: string, only?: string): Promise<StoredSheets> {
+export function sheetsOfFile(
+  ctx: Ctx,
+  sha256: string,
+  encoding?: Encoding,
+  only?: string,
+): Promise<StoredSheets> {
   const open = async (): Promise<ReadableStream<Uint8Array>> =>
     present(await ctx.files.get(sha256), 'the file of an import is in the store');
-  return recentSheets(sha256, open, only);
+  return recentSheets(sha256, open, encoding, only);
 }
 
 /** The cells of an export are compared with what is stored, so they stay as they are. */
@@ -36,6 +42,13 @@ export const unpackedSheets = memoize(
   (file: StoredSheets): Promise<StoredSheets> => unpackSheets(file, isExportSheet),
 );
 
+/** An import stored before release 0.11 may have a text of two encodings, or a zip of which only the first file was noted. */
+function encodingOf({ notes, sheets }: SheetsSeen): Encoding | undefined {
+  const noted = encodingNamed(notes.encoding);
+  if (noted && noted !== 'utf-8') return noted;
+  return notes.encoding === 'mixed' || sheets.length > 1 ? 'windows-1252' : undefined;
+}
+
 /** The rows of an import's file below the chosen header. Throws a `SheetFault` when there are too many. */
 export async function rowsOfFile(
   ctx: Ctx,
@@ -47,7 +60,7 @@ export async function rowsOfFile(
     draft.seen.sheets.find((one) => one.name === sheet),
     'the chosen sheet is in the file',
   );
-  const file = await sheetsOfFile(ctx, draft.fileSha256, sheet);
+  const file = await sheetsOfFile(ctx, draft.fileSha256, encodingOf(draft.seen), sheet);
   return readRows(head.unpacked ? await unpackedSheets(file) : file, target, head, headerLine);
 }
 

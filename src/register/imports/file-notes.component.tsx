@@ -13,11 +13,11 @@ import { importWords } from '../sources/messages.ts';
 import { factImportWords } from './facts.messages.ts';
 import type { EarlierImport, ImportNow } from './queries.ts';
 
-/** How a file was understood: encoding, separator, sheets, and the lines that are in another encoding. */
+/** How a file was understood: encoding, separator and sheets. */
 export function FileNotes({ visit, seen }: { visit: Visit; seen: SheetsSeen }) {
   const { lang } = visit;
   const w = inLang(importWords, lang);
-  const { encoding, separator, oddLines, oddLineCount } = seen.notes;
+  const { encoding, separator } = seen.notes;
   const sheets = seen.sheets.map(({ name, hidden, rowCount }) =>
     w.sheetRows(
       hidden ? choiceWords.hiddenSheet[lang](name) : name,
@@ -30,14 +30,9 @@ export function FileNotes({ visit, seen }: { visit: Visit; seen: SheetsSeen }) {
     ...sheets,
   ];
   return (
-    <>
-      <p>
-        {w.readAs} {how.join(', ')}.
-      </p>
-      {oddLineCount > 0 && (
-        <Notice kind="warning" text={w.oddLines(formatNumber(oddLineCount, lang), oddLines.join(', '))} />
-      )}
-    </>
+    <p>
+      {w.readAs} {how.join(', ')}.
+    </p>
   );
 }
 

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { isGarbled } from '#kit/base/text.ts';
 import { readLink, readWebsite } from '#kit/base/web-address.ts';
 import { cleanCell, readDate } from '#kit/fields/cells.ts';
 import { choiceFaults } from '#kit/imports/answers.ts';
 import { askMissingColumns } from '#kit/imports/doubts.ts';
 import { importFieldNames } from '../actors/fields.messages.ts';
 import { nameAlerts } from '../actors/name-alerts.rules.ts';
-import { isGarbled } from '../core/cells.rules.ts';
 import { readDomains } from '../model/sector-names.rules.ts';
 import { ownFieldContent } from '../model/subdomain.rules.ts';
 import { partsOf, readKind, readLayer } from '../model/taxonomy.rules.ts';

@@ -1,4 +1,5 @@
 import { bareAddress } from '#kit/base/pasted-address.ts';
+import { isGarbled } from '#kit/base/text.ts';
 import { readWebsite } from '#kit/base/web-address.ts';
 import { earliestDay, type PartialDate } from '#kit/dates/partial-date.ts';
 import { type CleanCell, cleanCell, isPlaceholderDate, readDate } from '#kit/fields/cells.ts';
@@ -6,7 +7,6 @@ import type { ChosenRow } from '#kit/imports/rows.ts';
 import { notCalculated } from '#kit/tables/sheet.ts';
 import { isNoName, splitFormerNames } from '#sirene/public.ts';
 import { readSiren } from '../actors/identifier.rules.ts';
-import { isGarbled } from '../core/cells.rules.ts';
 import { unknownSizeKind } from '../core/unknown-size.rules.ts';
 import type { Kind, RelationType } from '../core/vocabulary.rules.ts';
 import type { ActorField, FieldContent } from '../model/actor-fields.rules.ts';

@@ -11,6 +11,7 @@ import { mediaTypes } from '#kit/files/file-types.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
 import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
+import type { Encoding } from '#kit/tables/encoding.ts';
 import type { SheetsSeen } from '#kit/tables/read-sheets.ts';
 import { SheetFault } from '#kit/tables/sheet.ts';
 import type { SheetKind } from '#kit/tables/upload.ts';
@@ -89,6 +90,7 @@ export async function startImport(
     readonly source: Partial<GivenSource>;
     readonly once: string;
     readonly seen?: SheetsSeen;
+    readonly encoding?: Encoding | undefined;
   },
 ): Promise<Result<string, StartRefusal>> {
   const at = ctx.now();
@@ -100,7 +102,7 @@ export async function startImport(
     civilDay(at),
   );
   const refusals: StartRefusal[] = sourceFaults(source, civilDay(at));
-  const looked = given.seen ? ok(given.seen) : await lookAt(ctx, file);
+  const looked = given.seen ? ok(given.seen) : await lookAt(ctx, file, given.encoding);
   if (!looked.ok) refusals.push(...looked.refusals);
   if (!looked.ok || file === null || refusals.length > 0) return { ok: false, refusals };
   const id = newId(at);
@@ -124,11 +126,15 @@ export async function startImport(
   });
 }
 
-async function lookAt(ctx: Ctx, file: KeptFile | null): Promise<Result<SheetsSeen, StartRefusal>> {
+async function lookAt(
+  ctx: Ctx,
+  file: KeptFile | null,
+  encoding?: Encoding,
+): Promise<Result<SheetsSeen, StartRefusal>> {
   if (file === null || !(await isStored(ctx.files, file.sha256)))
     return { ok: false, refusals: [{ field: 'file', code: 'FILE_MISSING' }] };
   try {
-    return ok((await unpackedSheets(await sheetsOfFile(ctx, file.sha256))).seen);
+    return ok((await unpackedSheets(await sheetsOfFile(ctx, file.sha256, encoding))).seen);
   } catch (error) {
     if (!(error instanceof SheetFault)) throw error;
     return { ok: false, refusals: [error] };

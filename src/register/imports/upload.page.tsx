@@ -10,6 +10,7 @@ import type { Question } from '#kit/forms/questions.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { progressField } from '#kit/jobs/job-request.ts';
 import { reportProgress, takeTurn } from '#kit/jobs/progress.ts';
+import { type Encoding, encodingField, sentEncoding } from '#kit/tables/encoding.ts';
 import { sheetFaultSentence } from '#kit/tables/messages.ts';
 import type { SheetsSeen } from '#kit/tables/read-sheets.ts';
 import { uploadedSheets } from '#kit/tables/recent-files.ts';
@@ -38,6 +39,7 @@ const newPath = `${importsPath}/nouveau`;
 interface ReadFile {
   readonly file: KeptFile;
   readonly seen: SheetsSeen;
+  readonly encoding: Encoding | undefined;
   /** Where the columns are chosen, when there is no source to ask for. */
   readonly next?: string;
 }
@@ -70,9 +72,14 @@ const fileForm = declareForm<null, keyof typeof importFaultWords, ReadFile>({
   act: async (visit, _, { files: [file], form, once }) => {
     const { ctx, viewer, lang } = visit;
     if (!file) return refuse({ field: 'file', code: 'FILE_MISSING' as const });
-    const seen = await readSheets(file, lang);
+    const encoding = sentEncoding(form);
+    const seen = await readSheets(file, lang, encoding);
     if (!seen.ok) return seen;
-    const read = { file: await keepFile(ctx, viewer, file, sheetKindOf(file.type)), seen: seen.value };
+    const read = {
+      file: await keepFile(ctx, viewer, file, sheetKindOf(file.type)),
+      seen: seen.value,
+      encoding,
+    };
     if (form.text('origin') !== 'own') return ok(read);
     const begun = await startImport(ctx, viewer, {
       fileId: read.file.id,
@@ -86,16 +93,20 @@ const fileForm = declareForm<null, keyof typeof importFaultWords, ReadFile>({
     return ok({ ...read, next: id && `${importsPath}/${id}/colonnes${query}` });
   },
   refusals: importFaultWords,
-  next: ({ file, seen, next }, visit) =>
-    next ?? sourceStep(visit, file).then((step) => drawSource(visit, step, seen)),
+  next: ({ file, seen, encoding, next }, visit) =>
+    next ?? sourceStep(visit, file, encoding).then((step) => drawSource(visit, step, seen)),
   back: () => newPath,
   files: tableUpload,
   fileField: 'file',
 });
 
-export async function readSheets(file: IncomingFile, lang: Lang): Promise<Result<SheetsSeen, WordedRefusal>> {
+export async function readSheets(
+  file: IncomingFile,
+  lang: Lang,
+  encoding?: Encoding,
+): Promise<Result<SheetsSeen, WordedRefusal>> {
   try {
-    const sheets = await uploadedSheets(file.sha256, () => createReadStream(file.path));
+    const sheets = await uploadedSheets(file.sha256, () => createReadStream(file.path), encoding);
     return ok((await unpackedSheets(sheets)).seen);
   } catch (error) {
     if (!(error instanceof SheetFault)) throw error;
@@ -105,6 +116,7 @@ export async function readSheets(file: IncomingFile, lang: Lang): Promise<Result
 
 interface SourceStep {
   readonly file: KeptFile | null;
+  readonly encoding: Encoding | undefined;
   readonly sources: readonly EarlierSource[];
 }
 
@@ -112,17 +124,18 @@ function organisationOf({ viewer }: Visit): string {
   return viewer.acting?.organisationId ?? '';
 }
 
-async function sourceStep(visit: Visit, file: KeptFile | null): Promise<SourceStep> {
-  return { file, sources: await earlierSources(visit.ctx, organisationOf(visit)) };
+async function sourceStep(visit: Visit, file: KeptFile | null, encoding?: Encoding): Promise<SourceStep> {
+  return { file, encoding, sources: await earlierSources(visit.ctx, organisationOf(visit)) };
 }
 
 /** Where the list comes from. The file is already stored, so a refusal does not ask for it again. */
 const sourceForm = declareForm<SourceStep, string, string>({
   load: async (visit) => {
-    const id = (await visit.form()).text('file');
-    return sourceStep(visit, await findKeptFile(visit.ctx.db, organisationOf(visit), id));
+    const form = await visit.form();
+    const file = await findKeptFile(visit.ctx.db, organisationOf(visit), form.text('file'));
+    return sourceStep(visit, file, sentEncoding(form));
   },
-  form: (visit, { file, sources }) => {
+  form: (visit, { file, encoding, sources }) => {
     const w = inLang(importWords, visit.lang);
     const choices = sources.map((one) => ({ value: one.importId, label: `${one.title} (${one.publisher})` }));
     const like: Question = {
@@ -135,7 +148,7 @@ const sourceForm = declareForm<SourceStep, string, string>({
     };
     return {
       path: `${importsPath}/source`,
-      hidden: { ...progressField, file: file?.id ?? '' },
+      hidden: { ...progressField, file: file?.id ?? '', ...(encoding && { [encodingField]: encoding }) },
       questions: [...(sources.length > 0 ? [like] : []), ...listSourceQuestions(visit.lang)],
       values: { readOn: civilDay(visit.ctx.now()) },
       button: w.goOn,
@@ -143,7 +156,7 @@ const sourceForm = declareForm<SourceStep, string, string>({
       data: { turbo: 'false' },
     };
   },
-  act: async ({ ctx, viewer, lang }, { file, sources }, { form, once }) => {
+  act: async ({ ctx, viewer, lang }, { file, encoding, sources }, { form, once }) => {
     const like = sources.find((one) => one.importId === form.text('like'));
     const typed = givenSource(form);
     const source = {
@@ -155,7 +168,7 @@ const sourceForm = declareForm<SourceStep, string, string>({
     };
     await takeTurn(ctx, { bytes: file?.size ?? 0 });
     reportProgress(ctx, 'reading');
-    const begun = await startImport(ctx, viewer, { fileId: file?.id ?? '', source, once });
+    const begun = await startImport(ctx, viewer, { fileId: file?.id ?? '', source, once, encoding });
     if (begun.ok) return begun;
     return refuse(
       ...begun.refusals.map((one) =>

@@ -1,4 +1,5 @@
 // /territoire/personnes/import
+
 import type { VNode } from 'preact';
 import type { Lang } from '#kit/base/i18n.ts';
 import { ok } from '#kit/base/result.ts';
@@ -9,6 +10,7 @@ import { quoteAddressLines } from '#kit/imports/address-lines.ts';
 import { joinAddressLists } from '#kit/imports/mail-refusals/lists.ts';
 import { refusalWords } from '#kit/imports/mail-refusals/messages.ts';
 import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
+import { sentEncoding } from '#kit/tables/encoding.ts';
 import { isTeam } from '../contacts/forms.page.tsx';
 import { personsPath } from '../contacts/paths.rules.ts';
 import { type PeopleImport, readPeopleImports } from '../subscribers/queries.ts';
@@ -71,8 +73,10 @@ export const peopleImport: UnstoredImportSpec<Place, PeopleItem, never> = {
   }),
   owner: (_, { territoryId }) => territoryId,
   target: () => peopleTarget,
-  reduce: async (_visit, _place, bytes) =>
-    ok(await joinAddressLists(peopleTarget, await quoteAddressLines(bytes), statusOfList)),
+  reduce: async (_visit, _place, whole, sent) => {
+    const bytes = await quoteAddressLines(whole, sentEncoding(sent));
+    return ok(await joinAddressLists(peopleTarget, bytes, sentEncoding(sent), statusOfList));
+  },
   plan: ({ ctx }, _, file) => planPeople(ctx, file),
   write: ({ ctx }, write) => importPeople(ctx, write),
   apply: async (tx, { ctx }, { id }, items) => {

@@ -62,7 +62,7 @@ export const contoursForm: ActScreens = actScreens<null, ContourRefusal['code'],
       licence: reader.has('licence') ? reader.text('licence', 100) : null,
     });
     if (!read.ok) return read;
-    const text = await asUtf8(await readFile(present(files[0], 'one file was sent').path), 'utf-8');
+    const text = asUtf8(await readFile(present(files[0], 'one file was sent').path));
     const done = await importContours(ctx, { ...read.value, text });
     if (done.ok) return done;
     return refuse(

@@ -78,12 +78,6 @@ export const importWords = {
   },
   readAs: { fr: 'Lu comme', en: 'Read as' },
   mixed: { fr: 'deux encodages différents', en: 'two different encodings' },
-  oddLines: {
-    fr: (count: string, lines: string) =>
-      `Lignes dans un autre encodage, converties séparément (${count}) : ${lines}.`,
-    en: (count: string, lines: string) =>
-      `Rows in a different encoding, converted separately (${count}): ${lines}.`,
-  },
   separatedBy: {
     fr: (sign: string) => `séparé par ${sign}`,
     en: (sign: string) => `separated by ${sign}`,

@@ -64,17 +64,10 @@ for (const [kind, names] of Object.entries(velorix))
     for (const name of names) assert.equal(answer(name), 'match VELORIX', name);
   });
 
-test('a name in a wrong encoding is accepted', () => {
-  for (const name of [
-    'CimÃ©tal',
-    'CimÃƒÂ©tal',
-    'Cim?tal',
-    'Cim\ufffdtal',
-    'CimŽtal',
-    'Cim&eacute;tal',
-    'Cim%C3%A9tal',
-  ])
-    assert.equal(answer(name), 'match CIMETAL', name);
+test('a name with web escapes is accepted, and a garbled one is reviewed', () => {
+  for (const name of ['Cim&eacute;tal', 'Cim%C3%A9tal']) assert.equal(answer(name), 'match CIMETAL', name);
+  for (const name of ['CimÃ©tal', 'CimÃƒÂ©tal', 'Cim?tal', 'Cim\ufffdtal'])
+    assert.equal(answer(name), 'review CIMETAL', name);
 });
 
 test('a recorded acronym is accepted only with a place that agrees', () => {

@@ -1,15 +1,13 @@
 /**
- * Undoes what software did to a name: web escapes, UTF-8 read in another encoding, invisible marks, letters of another
- * alphabet, lost accents. The result is for comparing only: accents may be missing from it.
+ * Undoes what software did to a name: web escapes, invisible marks, letters of another alphabet. The result is for
+ * comparing only: accents may be missing from it.
  */
 export function repairName(cell: string): string {
   if (/^[\w .,'()-]*$/.test(cell) && !cell.includes('_x')) return cell;
-  return reencoded(reencoded(unescaped(cell)))
-    .replace(/√[©®™´]|(?<=\p{L})(?:[Ž‚]|Š(?=\p{Ll}))|Ú(?=\p{Ll})|(?<=\p{Ll})Ú/gu, 'e')
+  return unescaped(cell)
     .replace(/[®™©℠]|[¹²³]+\s*$|\((?:r|tm|c)\)/gi, ' ')
     .replace(/\p{Default_Ignorable_Code_Point}/gu, '')
-    .replace(/[\u0391-\u03c9\u0405-\u0458]/g, (letter) => latin[lookalikes.indexOf(letter)] ?? letter)
-    .replace(/\ufffd+|(?<=\p{L})\?\??(?=\p{L})|(?<!\S)\?(?=\p{L})/gu, 'e');
+    .replace(/[\u0391-\u03c9\u0405-\u0458]/g, (letter) => latin[lookalikes.indexOf(letter)] ?? letter);
 }
 
 const lookalikes = 'аеорсухіѕјкАВЕКМНОРСТХУІЅЈΑΒΕΖΗΙΚΜΝΟΡΤΥΧον';
@@ -33,19 +31,4 @@ function unescaped(text: string): string {
     .replace(/&([a-z]{2,6});/gi, (_, name: string) => entities.get(name.toLowerCase()) ?? ' ')
     .replace(/(?:\\u|_x)([0-9a-f]{4})_?/gi, (_, code: string) => character(Number(`0x${code}`)))
     .replace(/<\/?(?:a|b|i|u|p|br|em|strong|span|div|td|li|sup|h\d)\b[^<>]*>/gi, ' ');
-}
-
-/** The characters that windows-1252 has at 0x80 to 0x9F. */
-const windowsRange = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ';
-const continuation = `[\\x80-\\xbf${windowsRange}]`;
-const misread = new RegExp(`[ÂÃÅã]${continuation}|[âï]${continuation}{2}`, 'g');
-
-/** « CimÃ©tal » is « Cimétal », also after a change of case. */
-function reencoded(text: string): string {
-  return text.replace(misread, (run) => {
-    const bytes = [...run.replace('ã', 'Ã')].map((one) =>
-      windowsRange.includes(one) ? 0x80 + windowsRange.indexOf(one) : one.charCodeAt(0),
-    );
-    return Buffer.from(bytes).toString();
-  });
 }

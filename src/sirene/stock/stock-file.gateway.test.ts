@@ -6,6 +6,8 @@ import { gzipSync } from 'node:zlib';
 import * as fc from 'fast-check';
 import iconv from 'iconv-lite';
 import { isSiren } from '#kit/base/siren.ts';
+import { UnknownEncoding } from '#kit/tables/decode-text.ts';
+import type { Encoding } from '#kit/tables/encoding.ts';
 import { SheetFault } from '#kit/tables/sheet.ts';
 import { filesFolder } from '../../../test/harness/files-folder.ts';
 import { parquetOf } from '../../../test/harness/parquet-writer.ts';
@@ -19,14 +21,14 @@ import { openStockFile } from './stock-file.gateway.ts';
 
 const folder = filesFolder();
 let written = 0;
-async function opened(content: string | Uint8Array) {
+async function opened(content: string | Uint8Array, encoding?: Encoding) {
   written += 1;
   const path = join(folder, `stock-${written}`);
   writeFileSync(path, content);
-  return openStockFile(path);
+  return openStockFile(path, 'legal_units', encoding);
 }
-async function rowsOf(content: string | Uint8Array) {
-  const file = await opened(content);
+async function rowsOf(content: string | Uint8Array, encoding?: Encoding) {
+  const file = await opened(content, encoding);
   const header = readHeader(file.header);
   assert.ok(header.ok);
   const siren = header.value.at('siren');
@@ -63,13 +65,15 @@ test('a row of a CSV file is given back whole', async () => {
 /** Makes a file large enough to be streamed. */
 const padding = `3,${'A'.repeat(1000)}\n`.repeat(1100);
 
-test('a large file is read in any encoding, wherever its first accent is', async () => {
+test('a large file is read in the named encoding, wherever its first accent is', async () => {
   const text = `Export du répertoire\r\rsiren,denominationUniteLegale\r${padding},\r4,Cimétal 5" Numérique\r`;
-  for (const encoding of ['utf-8', 'utf-16le', 'windows-1252', 'macintosh'])
+  for (const encoding of ['utf-8', 'utf-16le', 'windows-1252', 'macintosh'] as const)
     for (const content of [text, text.replace('é', 'e')]) {
-      const rows = await rowsOf(iconv.encode(content, encoding));
+      const rows = await rowsOf(iconv.encode(content, encoding), encoding);
       assert.deepEqual([rows.length, rows.at(-1)], [1101, ['1105', '4', 'Cimétal 5" Numérique']], encoding);
     }
+  assert.equal((await rowsOf(text, 'windows-1252')).at(-1)?.[2], 'Cimétal 5" Numérique', 'UTF-8 comes first');
+  await assert.rejects(rowsOf(iconv.encode(text.replace('é', 'e'), 'windows-1252')), UnknownEncoding);
 });
 
 const table = [
@@ -118,7 +122,7 @@ test('a mutated file gives rows or a named refusal', async () => {
           for (const row of records.map(({ cells }) => reader.read(cells)))
             assert.ok(row.fate !== 'kept' || isSiren(String(row.cells[0])));
       } catch (error) {
-        if (!(error instanceof StockFileFault || error instanceof SheetFault)) throw error;
+        if (![StockFileFault, SheetFault, UnknownEncoding].some((kind) => error instanceof kind)) throw error;
       }
     },
   );

@@ -4,7 +4,8 @@ import { brotliDecompressSync, gunzipSync, zstdDecompressSync } from 'node:zlib'
 import { type Compressors, parquetMetadataAsync, parquetScan, parquetSchema } from 'hyparquet';
 import { type DateOrder, dateOrderOf, dependsOnOrder } from '#kit/dates/parse-date.ts';
 import { CsvQuoteOpen, type CsvRecord, CsvRecords } from '#kit/formats/csv-records.ts';
-import { type Decoder, decoderFor, detectEncoding, utf16Of } from '#kit/tables/encoding.ts';
+import { encodingOfStart } from '#kit/tables/decode-text.ts';
+import { type Decoder, decoderFor, type Encoding, isInvalidText } from '#kit/tables/encoding.ts';
 import { headRows } from '#kit/tables/read-sheets.ts';
 import { openTable } from '#kit/tables/read-table.ts';
 import { detectSeparator } from '#kit/tables/separator.ts';
@@ -40,10 +41,14 @@ const batchRows = 4_000;
 
 /**
  * Opens a stock file; its first bytes say its format, whatever its name. `kind` chooses among the files of an archive.
- * Throws `StockFileFault` or `SheetFault` when it cannot be read.
+ * Throws `StockFileFault`, `SheetFault` or `UnknownEncoding` when it cannot be read.
  */
-export async function openStockFile(path: string, kind: StockKind = 'legal_units'): Promise<StockFile> {
-  const file = await openByFormat(path, kind);
+export async function openStockFile(
+  path: string,
+  kind: StockKind = 'legal_units',
+  encoding?: Encoding,
+): Promise<StockFile> {
+  const file = await openByFormat(path, kind, encoding);
   const columns = file.header.map(stockColumnOf);
   const repeated = columns.find((column, place) => column !== null && columns.indexOf(column) !== place);
   if (repeated) throw new StockFileFault('HEADING_REPEATED', repeated);
@@ -54,31 +59,31 @@ export async function openStockFile(path: string, kind: StockKind = 'legal_units
 /** Up to this size a text goes to the general reader, which takes more kinds of damage and is slower. */
 const smallBytes = 1_000_000;
 
-async function openByFormat(path: string, kind: StockKind): Promise<StockFile> {
+async function openByFormat(path: string, kind: StockKind, encoding?: Encoding): Promise<StockFile> {
   const { size } = await stat(path);
   const file = await open(path);
   const { buffer } = await file.read(Buffer.alloc(4), 0, 4, 0).finally(() => file.close());
   const first = buffer.toString('latin1');
   if (first === 'PAR1') return openParquet(path);
-  if (first.startsWith('\x1f\x8b')) return openCsv(gzipBytes(path));
+  if (first.startsWith('\x1f\x8b')) return openCsv(gzipBytes(path), encoding);
   if (first !== 'PK\x03\x04' && first !== 'PK\x05\x06')
     return size <= smallBytes || first === '\xd0\xcf\x11\xe0'
-      ? openSheet(path, kind)
-      : openCsv(plainBytes(path));
+      ? openSheet(path, kind, encoding)
+      : openCsv(plainBytes(path), encoding);
   const zipped = await zipBytes(path, kind);
-  if (zipped !== null) return openCsv(zipped);
+  if (zipped !== null) return openCsv(zipped, encoding);
   if (size > sheetLimits.fileBytes) throw new SheetFault('SHEET_ZIP_NO_TABLE');
-  return openSheet(path, kind);
+  return openSheet(path, kind, encoding);
 }
 
 /** A workbook or a small text, through the reader of all other tables. */
-async function openSheet(path: string, kind: StockKind): Promise<StockFile> {
+async function openSheet(path: string, kind: StockKind, encoding?: Encoding): Promise<StockFile> {
   const other = kind === 'legal_units' ? /Etablissement/ : /UniteLegale/;
   const known = (heading: string) => {
     const column = stockColumnOf(heading);
     return column === null || other.test(column) ? null : column;
   };
-  const table = await openTable(await readFile(path), { known, rowsMax: 1_048_576 });
+  const table = await openTable(await readFile(path), { known, encoding, rowsMax: 1_048_576 });
   const width = table.header.cells.length;
   // A workbook does not store its last empty cells; in a text, a short row has lost some.
   const isWorkbook = table.sheet.notes.separator === null;
@@ -138,13 +143,14 @@ function isWanted(heading: string, only?: readonly StockColumn[]): boolean {
   return column !== null && (only?.includes(column) ?? true);
 }
 
-async function openCsv(source: ByteSource): Promise<StockFile> {
+async function openCsv(bytes: ByteSource, encoding?: Encoding): Promise<StockFile> {
+  const source: TextSource = () => textOf(bytes, encoding);
   const header = await headerOf(source);
   return { header: header.cells, batches: () => rowsAfter(header.line, source) };
 }
 
 /** The first row that is a known header, below any titles; else the very first. */
-async function headerOf(source: ByteSource): Promise<CsvRecord> {
+async function headerOf(source: TextSource): Promise<CsvRecord> {
   for await (const { records } of pieces(source)) {
     const header = records.slice(0, headRows).find(({ cells }) => readHeader(cells).ok) ?? records[0];
     if (header) return header;
@@ -152,7 +158,7 @@ async function headerOf(source: ByteSource): Promise<CsvRecord> {
   throw new StockFileFault('EMPTY');
 }
 
-async function* rowsAfter(headerLine: number, source: ByteSource): AsyncIterable<Batch> {
+async function* rowsAfter(headerLine: number, source: TextSource): AsyncIterable<Batch> {
   let waiting: CsvRecord[] = [];
   for await (const { records, share } of pieces(source)) {
     for (const record of records) {
@@ -166,33 +172,30 @@ async function* rowsAfter(headerLine: number, source: ByteSource): AsyncIterable
   if (waiting.length > 0) yield { records: waiting, share: 1 };
 }
 
-/** The records of the file, piece by piece. Its encoding is told by the first piece that is not plain ASCII. */
-async function* pieces(source: ByteSource): AsyncIterable<Batch> {
+/** The records of the file, piece by piece. */
+async function* pieces(source: TextSource): AsyncIterable<Batch> {
   const records = new CsvRecords(detectSeparator);
-  let decoder: Decoder | null = null;
   try {
-    for await (const { bytes, share } of source()) {
-      if (decoder === null && (!isAscii(bytes) || utf16Of(bytes))) decoder = await strictDecoder(bytes);
-      yield { records: await records.read(decoder?.write(bytes) ?? bytes.toString('latin1')), share };
-    }
-    yield {
-      records: [...(await records.read(decoder?.end() ?? '')), ...(await records.read(null))],
-      share: 1,
-    };
+    for await (const { text, share } of source()) yield { records: await records.read(text), share };
+    yield { records: await records.read(null), share: 1 };
   } catch (error) {
     if (error instanceof CsvQuoteOpen) throw new StockFileFault('QUOTE_OPEN', `${error.line}`);
-    if ((error as NodeJS.ErrnoException).code === 'ERR_ENCODING_INVALID_ENCODED_DATA')
-      throw new StockFileFault('NOT_UTF8');
+    if (isInvalidText(error)) throw new StockFileFault('NOT_UTF8');
     throw error;
   }
 }
 
-/** Throws when a file that began as UTF-8 goes on in another encoding. */
-async function strictDecoder(sample: Buffer): Promise<Decoder> {
-  const encoding = await detectEncoding(sample);
-  if (encoding !== 'utf-8') return decoderFor(encoding);
-  const utf8 = new TextDecoder('utf-8', { fatal: true });
-  return { write: (bytes) => utf8.decode(bytes, { stream: true }), end: () => utf8.decode() };
+type TextSource = () => AsyncIterable<{ readonly text: string; readonly share: number | null }>;
+
+/** A stock is too long to be checked first: the rule of `decodeText` is applied to its first piece that is not ASCII. */
+async function* textOf(source: ByteSource, named?: Encoding): ReturnType<TextSource> {
+  let decoder: Decoder | null = null;
+  for await (const { bytes, share } of source()) {
+    if (decoder === null && (!isAscii(bytes) || bytes.subarray(0, 2).includes(0)))
+      decoder = await decoderFor(await encodingOfStart(bytes, named), true);
+    yield { text: decoder?.write(bytes) ?? bytes.toString('latin1'), share };
+  }
+  yield { text: decoder?.end() ?? '', share: 1 };
 }
 
 // Snappy is the reader’s own; the others come with Node.

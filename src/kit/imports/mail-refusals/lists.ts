@@ -1,6 +1,7 @@
 // Newsletter tools export an audience as several lists: subscribed, unsubscribed and bounced.
 
 import { csvLine } from '../../formats/csv.ts';
+import type { Encoding } from '../../tables/encoding.ts';
 import { type SheetHead, storeSheets } from '../../tables/read-sheets.ts';
 import { type SheetRow, sheetLimits } from '../../tables/sheet.ts';
 import { headerOf, headingsOf, sampleRows } from '../propose.ts';
@@ -48,9 +49,10 @@ function rowsByHeading(
 export async function joinAddressLists(
   target: ImportTarget,
   bytes: Uint8Array,
+  encoding?: Encoding,
   statusOf?: StatusOfList,
 ): Promise<Uint8Array> {
-  const file = await storeSheets(bytes);
+  const file = await storeSheets(bytes, encoding);
   const sheets = file.seen.sheets.filter((sheet) => !sheet.hidden);
   if (sheets.length < 2) return bytes;
   if (sheets.reduce((sum, sheet) => sum + sheet.rowCount, 0) > (target.rowsMax ?? sheetLimits.rows))

@@ -73,9 +73,9 @@ test('a file is read at its upload, and not again for the next steps', async () 
     yield Buffer.from('Nom\nÉlan');
   }
   await uploadedSheets('first', open);
-  assert.equal((await recentSheets('first', open, '')).rows.get('').length, 2);
+  assert.equal((await recentSheets('first', open, undefined, '')).rows.get('').length, 2);
   assert.equal(readings, 1);
   await uploadedSheets('first', open);
-  assert.equal((await recentSheets('after a restart', open, '')).rows.get('').length, 2);
+  assert.equal((await recentSheets('after a restart', open, undefined, '')).rows.get('').length, 2);
   assert.equal(readings, 3);
 });
