@@ -142,6 +142,8 @@ export {
   relationTypes,
 } from './core/vocabulary.rules.ts';
 export { type DirectoryRow, publicDirectory } from './dashboards/directory.queries.ts';
+export { type PeriodRounds, periodRounds } from './dashboards/funding.queries.ts';
+export { fundingOf } from './dashboards/funding.rules.ts';
 export { keyTotals } from './dashboards/key-totals.queries.ts';
 export { readObservatory } from './dashboards/observatory/queries.ts';
 export { observatoryPath } from './dashboards/observatory/rules.ts';
@@ -149,7 +151,12 @@ export { countedCompaniesPath, territoryTotalPath } from './dashboards/request.r
 export { publicSupportLinks } from './dashboards/support-links.queries.ts';
 export { listedTerms, localTerms } from './dashboards/terms.queries.ts';
 export { figureTotals, latestTotals } from './dashboards/totals.queries.ts';
-export { type RegisterTotal, type RegisterYear, registerYear } from './dashboards/year.queries.ts';
+export {
+  foundingDates,
+  type RegisterTotal,
+  type RegisterYear,
+  registerYear,
+} from './dashboards/year.queries.ts';
 export { type BlockChoice, type DirectoryBlock, findingPrefix } from './data-blocks/rules.ts';
 export type { FindCohorts } from './directory/marks.rules.ts';
 export { listDuplicates } from './duplicates/pairs.queries.ts';
@@ -235,9 +242,12 @@ export {
 export { findingsPath, publicFindingPath } from './findings/kept.rules.ts';
 export { directoryChain } from './findings/proposals.queries.ts';
 export { keptFinding, keptFindings } from './findings/queries.ts';
-
 export { languageOf } from './imports/proposals/summaries.rules.ts';
-export { introductionYear, missionIntroductions } from './introductions/funnel.queries.ts';
+export {
+  acceptedIntroductions,
+  introductionYear,
+  missionIntroductions,
+} from './introductions/funnel.queries.ts';
 export { type FindMissions, requestPath as introductionRequestPath } from './introductions/rules.ts';
 export { countMeetingVisitors } from './introductions/shows.queries.ts';
 export { brochureLetterhead, withDefaultLogo } from './logos/letterhead.queries.ts';

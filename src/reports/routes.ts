@@ -2,7 +2,7 @@ import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { reportPermissions } from './core/permissions.ts';
 import { formats, publicPath, teamPath } from './core/rules.ts';
-import { reportForm } from './editing/form.page.ts';
+import { newReportForm, reportForm } from './editing/form.page.ts';
 import { deletionForm, showTeamReports, withdrawalForm } from './editing/overview.page.tsx';
 import { downloadDraft, type LabelMeasures, postPublication, showPreview } from './editing/preview.page.tsx';
 import {
@@ -22,7 +22,7 @@ export const reportRoutes = (labelMeasures: LabelMeasures): readonly Route[] => 
   at('GET', `${publicPath}/:year/logos/:hash`, everybody(), showReportLogo),
   at('GET', `${publicPath}/:year/photos/:hash`, everybody(), showReportPhoto),
   at('GET', teamPath, team, showTeamReports),
-  ...form(`${teamPath}/nouveau`, team, reportForm),
+  ...form(`${teamPath}/nouveau`, team, newReportForm),
   at('GET', report, team, showPreview(labelMeasures)),
   at('POST', report, team, postPublication(labelMeasures), { job: true }),
   ...form(`${report}/modifier`, team, reportForm),

@@ -158,6 +158,8 @@ export async function acceptAnswers(team: User, count: number): Promise<void> {
 export async function publishReport(team: User): Promise<void> {
   await team.goTo(bold('Rapports et chiffres'), bold('Rapports'));
   await team.follow(bold('Créer un rapport'));
+  await team.submit(bold('Enregistrer et voir l’aperçu'));
+  await team.follow('Édito');
   await team.submit(bold('Enregistrer et voir l’aperçu'), {
     'Édito, en français': 'Une année de rencontres.',
   });

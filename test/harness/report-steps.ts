@@ -5,10 +5,13 @@ import type { SeenPage, Visitor } from './visitor.ts';
 
 type Fields = Readonly<Record<string, string>>;
 
-/** Sends the form of a new annual report. Answers its preview. */
+/** Creates an annual report, then makes these changes to it. Answers its preview. */
 export async function draftReport(team: Visitor, year: number, changes: Fields = {}): Promise<SeenPage> {
   const { action, fields } = (await team.get('/territoire/rapports/nouveau')).form(editWords.save.fr);
-  return team.post(action, { ...fields, year: String(year), ...changes });
+  const draft = await team.post(action, { ...fields, year: String(year) });
+  if (Object.keys(changes).length === 0 || draft.status !== 200) return draft;
+  const editing = (await team.get(`/territoire/rapports/${year}/modifier`)).form(editWords.save.fr);
+  return team.post(editing.action, { ...editing.fields, ...changes });
 }
 
 /** Presses the preview's button. Answers the question that follows. */

@@ -15,7 +15,11 @@ export async function prepareReport({ ctx, content, lastYear }: Year): Promise<A
   const cohort = (await listCohorts(ctx)).find(
     (one) => one.ruleSetId === exampleId('champions/rules') && one.asOf.startsWith(String(lastYear)),
   );
-  const draft = { year: lastYear, settings: { ...content.report, ...(cohort && { cohort: cohort.slug }) } };
+  const draft = {
+    key: lastYear,
+    year: lastYear,
+    settings: { ...content.report, ...(cohort && { cohort: cohort.slug }) },
+  };
   const { colour, logo } = identityOf(await siteState(ctx), ctx.territory);
   const site = { identity: { ...defaultIdentity, colour, logo: logo?.sha256 } };
   const edition = {

@@ -2,6 +2,7 @@ import { type RawBuilder, sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Scope } from '#kit/context/scope.ts';
+import type { Period } from '#kit/dates/period.ts';
 import { selectFields } from '#kit/fields/sql.ts';
 import { findScope } from '#people/public.ts';
 import { eventFields } from './fields.rules.ts';
@@ -67,14 +68,14 @@ export async function nextEvents(ctx: ClockReader, limit: number): Promise<Terri
   return (await readEvents(ctx, recent)).filter((one) => !isOver(one, ctx.now())).slice(0, limit);
 }
 
-/** The totals of a year; null if no event was held, since the team may not have recorded them. */
-export async function eventYear(ctx: ClockReader, year: number): Promise<EventYear | null> {
-  return yearTotals(await publicEvents(ctx), year, ctx.now());
+/** The totals of a year or a period; null if no event was held, since the team may not have recorded them. */
+export async function eventYear(ctx: ClockReader, when: number | Period): Promise<EventYear | null> {
+  return yearTotals(await publicEvents(ctx), when, ctx.now());
 }
 
 /** The events that those totals count, earliest first. */
-export async function eventsHeld(ctx: ClockReader, year: number): Promise<TerritoryEvent[]> {
-  return heldIn(await publicEvents(ctx), year, ctx.now());
+export async function eventsHeld(ctx: ClockReader, when: number | Period): Promise<TerritoryEvent[]> {
+  return heldIn(await publicEvents(ctx), when, ctx.now());
 }
 
 /** The ids of the territories whose agenda has an event. */

@@ -1,5 +1,6 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { civilDayIn } from '#kit/dates/instant.ts';
+import { isWithin, type Period, wholeYear } from '#kit/dates/period.ts';
 import type { EventValues } from './fields.rules.ts';
 import { firstDayOf, hasStartHour } from './schedule.rules.ts';
 
@@ -90,15 +91,24 @@ export interface EventYear {
   readonly withAttendance: number;
 }
 
-/** The published events that start in the year and have started. */
-export function heldIn(events: readonly TerritoryEvent[], year: number, now: Date): TerritoryEvent[] {
+/** The published events that start in the year or the period, and have started. */
+export function heldIn(
+  events: readonly TerritoryEvent[],
+  when: number | Period,
+  now: Date,
+): TerritoryEvent[] {
+  const period = typeof when === 'number' ? wholeYear(when) : when;
   return events.filter(
-    (one) => one.state === 'published' && one.startsAt <= now && firstDayOf(one).startsWith(`${year}-`),
+    (one) => one.state === 'published' && one.startsAt <= now && isWithin(firstDayOf(one), period),
   );
 }
 
-export function yearTotals(events: readonly TerritoryEvent[], year: number, now: Date): EventYear | null {
-  const held = heldIn(events, year, now);
+export function yearTotals(
+  events: readonly TerritoryEvent[],
+  when: number | Period,
+  now: Date,
+): EventYear | null {
+  const held = heldIn(events, when, now);
   if (held.length === 0) return null;
   const attendances = held.flatMap((one) => one.attended ?? []);
   return {

@@ -258,7 +258,7 @@ onPeople('a slow document shows a progress page, which then gives the file', asy
   const site = slowSite(world);
   const lead = await site.enter('territory-lead');
   await lead.submit(await lead.get('/territoire/rapports/nouveau'), reportEditWords.save.fr, {
-    Année: '2025',
+    Période: '2025',
   });
   const release = await holdStatements(world);
   const path = await site.leave(lead, '/territoire/rapports/2025/rapport.docx').finally(release);

@@ -124,6 +124,8 @@ export type BrochureBlock =
   /** It follows a heading of level 1. */
   | { readonly kind: 'stories'; readonly items: readonly Story[] }
   | ContactBlock
+  /** In a PDF, the title and the blocks before it make the first page, in place of a cover. */
+  | { readonly kind: 'endOfBrief' }
   /** The opening text, in larger type, and who signs it. */
   | { readonly kind: 'foreword'; readonly text: string; readonly lang: Lang; readonly by: string }
   /** An annex in small type. */
@@ -134,7 +136,7 @@ export type BrochureBlock =
       readonly groups: readonly NoteGroup[];
     };
 
-type SharedBlock = Extract<PdfBlock, { kind: 'heading' | 'markdown' | 'table' }>;
+type SharedBlock = Extract<PdfBlock, { kind: 'heading' | 'markdown' | 'paragraph' | 'table' }>;
 
 /** A year at the end of the title is printed large on the cover. */
 export interface Brochure extends Omit<PdfDocument, 'blocks'> {
@@ -210,6 +212,8 @@ export function plainBlocks(
       }));
       return [{ kind: 'figures', items }];
     }
+    case 'endOfBrief':
+      return [];
     case 'panels':
       return block.items.flatMap(panelBlocks);
     case 'steps':

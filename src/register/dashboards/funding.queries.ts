@@ -1,5 +1,6 @@
 import { memoize } from '#kit/base/memoize.ts';
 import { rowCounter } from '#kit/cache/row-counter.ts';
+import { isPartlyWithin, isWithin, type Period } from '#kit/dates/period.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
 import { byName, type ListedRow } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
@@ -7,23 +8,51 @@ import { type FactsByType, roundKinds } from '../figure-data/fact.rules.ts';
 import { type Stage, stages } from '../figure-data/stage.rules.ts';
 import { slugsBasedHere } from '../figures/measure.queries.ts';
 import type { ActorFilters } from '../model/filters.rules.ts';
-import { isLocalOnly } from '../model/local-filter.rules.ts';
+import { isLocalOnly, localActors } from '../model/local-filter.rules.ts';
 import { figuresByRank } from '../search/figure-filters.queries.ts';
 import { passingRows } from '../search/passing-rows.queries.ts';
 import { stagesByRank } from '../search/value-rows.queries.ts';
 import type { TermCount } from './dashboard.rules.ts';
-import { fundingOfYear, type YearFunding } from './funding.rules.ts';
+import {
+  type FundedCompany,
+  fundingOfYear,
+  type NamedRound,
+  roundsDated,
+  type YearFunding,
+} from './funding.rules.ts';
 
 export const yearFunding = keptByArguments(readFunding);
 
 async function readFunding(ctx: Reader, filters: ActorFilters, year: number): Promise<YearFunding> {
+  return fundingOfYear(await companiesFundedIn(ctx, filters, year), year);
+}
+
+async function companiesFundedIn(ctx: Reader, filters: ActorFilters, year: number): Promise<FundedCompany[]> {
   const [rows, facts] = await Promise.all([passingRows(ctx, filters), figuresByRank(ctx)]);
   const funded = ranksFundedIn(facts, year);
   const based = funded.size > 0 && isLocalOnly(filters) ? await slugsBasedHere(ctx) : null;
-  const companies = (funded.size === 0 ? [] : rows)
+  return (funded.size === 0 ? [] : rows)
     .filter(({ rank, slug }) => funded.has(rank) && (based?.has(slug) ?? true))
     .map(({ slug, name, rank }) => ({ slug, name, rounds: facts.get(rank)?.round ?? [] }));
-  return fundingOfYear(companies, year);
+}
+
+export interface PeriodRounds {
+  /** The largest first. */
+  readonly within: readonly NamedRound[];
+  /** How many are dated too vaguely to tell whether they are in the period. */
+  readonly vague: number;
+}
+
+/** The territory's public rounds that are known in euros. */
+export async function periodRounds(ctx: Reader, period: Period): Promise<PeriodRounds> {
+  const bySlug = new Map<string, FundedCompany>();
+  for (let year = Number.parseInt(period.from, 10); year <= Number.parseInt(period.to, 10); year++)
+    for (const one of await companiesFundedIn(ctx, localActors, year)) bySlug.set(one.slug, one);
+  const companies = [...bySlug.values()];
+  return {
+    within: roundsDated(companies, (date) => isWithin(date, period)),
+    vague: roundsDated(companies, (date) => isPartlyWithin(date, period)).length,
+  };
 }
 
 const ranksFundedIn = memoize((facts: ReadonlyMap<number, FactsByType>, year: number): Set<number> => {

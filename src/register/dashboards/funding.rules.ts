@@ -24,25 +24,33 @@ export interface YearFunding {
 const roundsNamed = 10;
 const noStage: Said = { fr: 'Stade non précisé', en: 'Stage not given' };
 
-export function fundingOfYear(
-  companies: readonly (ActorName & { readonly rounds: readonly CompanyFact[] })[],
-  year: number,
-): YearFunding {
-  const all = companies.flatMap(({ slug, name, rounds }) =>
-    rounds.flatMap((fact): NamedRound[] =>
-      fact.euroCents && fact.date.startsWith(String(year))
-        ? [{ slug, name, fact, cents: fact.euroCents }]
-        : [],
-    ),
-  );
+export type FundedCompany = ActorName & { readonly rounds: readonly CompanyFact[] };
+
+/** The rounds that are known in euros and whose date passes the test, the largest first. */
+export function roundsDated(
+  companies: readonly FundedCompany[],
+  isWanted: (date: string) => boolean,
+): NamedRound[] {
+  return companies
+    .flatMap(({ slug, name, rounds }) =>
+      rounds.flatMap((fact): NamedRound[] =>
+        fact.euroCents && isWanted(fact.date) ? [{ slug, name, fact, cents: fact.euroCents }] : [],
+      ),
+    )
+    .sort((a, b) => Number(b.cents - a.cents));
+}
+
+export function fundingOfYear(companies: readonly FundedCompany[], year: number): YearFunding {
+  return { year, ...fundingOf(roundsDated(companies, (date) => date.startsWith(String(year)))) };
+}
+
+/** `all` are the largest first. */
+export function fundingOf(all: readonly NamedRound[]): Omit<YearFunding, 'year'> {
   const byKind = Map.groupBy(all, ({ fact }): string => dealKindOf(fact) ?? 'none');
   const byStage = Object.entries({ ...roundKinds, none: noStage }).flatMap(([kind, name]): StageFunds[] => {
     const rounds = byKind.get(kind);
     return rounds ? [{ name, cents: rounds.reduce((sum, one) => sum + one.cents, 0n) }] : [];
   });
-  const largest = all
-    .filter(({ fact }) => !isYearTotal(fact))
-    .sort((a, b) => Number(b.cents - a.cents))
-    .slice(0, roundsNamed);
-  return { year, largest, byStage: byStage.some((one) => one.name !== noStage) ? byStage : [] };
+  const largest = all.filter(({ fact }) => !isYearTotal(fact)).slice(0, roundsNamed);
+  return { largest, byStage: byStage.some((one) => one.name !== noStage) ? byStage : [] };
 }

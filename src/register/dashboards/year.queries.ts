@@ -107,6 +107,13 @@ async function countCompanies(ctx: Reader, measured: DirectoryMeasure, year: num
 /** A year of the register. It holds confidential values: the caller applies the secrecy rules. */
 export const registerYear: (ctx: Reader, year: number) => Promise<RegisterYear> = keptByArguments(readYear);
 
+/** The known founding dates of the territory's companies, closed ones included. */
+export async function foundingDates(ctx: Reader, perimeter: CountedPerimeter): Promise<string[]> {
+  return (await listedRows(ctx)).flatMap((row) =>
+    companyKinds.includes(row.kind) && absenceOf(row, perimeter) === null ? (row.activeFrom ?? []) : [],
+  );
+}
+
 async function readYear(ctx: Reader, year: number): Promise<RegisterYear> {
   const measured = await measureYear(ctx, localActors, year);
   const measuredBefore = await measureYear(ctx, localActors, year - 1);

@@ -2,6 +2,7 @@ import { type RawBuilder, sql } from 'kysely';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { timeZone } from '#kit/dates/instant.ts';
+import type { Period } from '#kit/dates/period.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { type CountedGroup, type Funnel, funnelOf, type PublicCounts, publicCounts } from './funnel.rules.ts';
 import { afterTheirShow } from './shows.queries.ts';
@@ -31,6 +32,12 @@ export async function funnelByYear(ctx: Reader): Promise<YearFunnel[]> {
 /** What may be published of the requests made in this year. */
 export async function introductionYear(ctx: Reader, year: number): Promise<PublicCounts> {
   return publicCounts((await readGroups(ctx, owned(ctx))).filter((one) => one.year === year));
+}
+
+/** How many requests of this period were accepted. Their outcomes are not given: they could be subtracted from the year's. */
+export async function acceptedIntroductions(ctx: Reader, { from, to }: Period): Promise<number> {
+  const isInPeriod = sql`(at at time zone ${timeZone()}::text)::date between ${from}::date and ${to}::date`;
+  return funnelOf(await readGroups(ctx, sql`${owned(ctx)} and ${isInPeriod}`)).accepted;
 }
 
 /** Of the introductions tied to a mission, in every territory. `own` covers those of `territoryIds` only, without secrecy. */

@@ -140,7 +140,13 @@ export function commitmentMeasures(data: YearData, withExternal: boolean): Measu
   return [
     ...(standing === 0
       ? []
-      : [measure('kept', { kind: 'figure', text: both((lang) => w.outOf[lang](kept, standing)) })]),
+      : [
+          measure('kept', {
+            kind: 'figure',
+            text: both((lang) => w.outOf[lang](kept, standing)),
+            value: kept,
+          }),
+        ]),
     measure('commitments', {
       kind: 'table',
       head: w.commitmentHead.fr.map((_, rank) => both((lang) => w.commitmentHead[lang][rank] ?? '')),

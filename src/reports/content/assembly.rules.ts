@@ -137,9 +137,10 @@ export interface Omission {
 }
 
 export function omissionsOf(material: Material): Omission[] {
-  const { hiddenSections, headlines = [] } = material.settings;
+  const { hiddenSections, period, headlines = [] } = material.settings;
   return dataSections.flatMap((section): Omission[] => {
-    if (section === 'findings' || hiddenSections.includes(section)) return [];
+    if (section === 'findings' || hiddenSections.includes(section) || (period && section === 'survey'))
+      return [];
     const chosen = chosenIn(section, material);
     const known = new Set(chosen.filter(isKnown).map((one) => one.key));
     if (known.size === 0) {

@@ -17,7 +17,8 @@ import { measureNames, singularNames, measureWords as w } from './messages.ts';
 export type Fingerprints = ReadonlyMap<string, string>;
 
 export function figure(count: number | null): Display {
-  return { kind: 'figure', text: count === null ? null : both((lang) => formatNumber(count, lang)) };
+  if (count === null) return { kind: 'figure', text: null };
+  return { kind: 'figure', text: both((lang) => formatNumber(count, lang)), value: count };
 }
 
 /** Largest first. */
@@ -47,7 +48,7 @@ function labelOf(key: keyof typeof measureNames, display: Display): Said {
   return (isOne && singularNames[key]) || both((lang) => measureNames[key][lang][0]);
 }
 
-type Origin = Omit<Note, 'definition' | 'coverage'> & Partial<Pick<Note, 'coverage'>>;
+export type Origin = Omit<Note, 'definition' | 'coverage'> & Partial<Pick<Note, 'coverage'>>;
 type Builder = (key: keyof typeof measureNames, display: Display, coverage?: Said) => Measure;
 
 /** Builds the measures of a section that share a source. */
@@ -64,4 +65,13 @@ export function measuresFrom(section: SectionKey, origin: Origin): Builder {
 export function withheldOf({ verdict }: Release): Pick<Measure, 'remark' | 'withheld'> {
   if (verdict !== 'unsafe' && verdict !== 'changed') return {};
   return { withheld: verdict, remark: both((lang) => w.withheld[lang][verdict]) };
+}
+
+/** Adds a few words to those that are shown beside the measure. */
+export function withBasis(measure: Measure, more: Said): Measure {
+  if (!more.fr) return measure;
+  return {
+    ...measure,
+    basis: both((lang) => [measure.basis?.[lang], more[lang]].filter(Boolean).join(', ')),
+  };
 }

@@ -27,7 +27,11 @@ function resultMeasure(name: MeasureName, { missions, today }: YearData): Measur
       label,
       display: unit
         ? figure(Number(sum))
-        : { kind: 'figure', text: both((lang) => sumShort(String(sum), 'money', lang)) },
+        : {
+            kind: 'figure',
+            text: both((lang) => sumShort(String(sum), 'money', lang)),
+            value: Number(sum) / 100,
+          },
       basis: isPartial ? both((lang) => w.forMissions[lang](results.length)) : undefined,
       note: {
         definition,

@@ -9,10 +9,12 @@ import {
 import { countParticipants, eventsHeld, eventYear } from '#events/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { isWithin, type Period, wholeYear } from '#kit/dates/period.ts';
 import { type TerritoryCommitment, territoryCommitments } from '#label/public.ts';
 import { type HeldMission, missionsHeld } from '#outreach/public.ts';
 import {
   type Actor,
+  acceptedIntroductions,
   actorLogos,
   countSubscribers,
   introductionYear,
@@ -31,8 +33,10 @@ import { cohortBefore, cohortOfYear, reportedYears } from './cohorts.rules.ts';
 /** Everything that a report of one year draws on, confidential values included. */
 export interface YearData {
   readonly year: number;
+  /** Set unless the report is annual. What has a date is then read for it, and the rest for `year`. */
+  readonly period: Period | undefined;
   readonly today: string;
-  /** The end of the year, or today if it is not over. */
+  /** The report's last day, or today if it is not over. */
   readonly until: string;
   readonly register: RegisterYear;
   readonly members: Awaited<ReturnType<typeof membershipYear>>;
@@ -43,7 +47,7 @@ export interface YearData {
   readonly subscribers: number | null;
   readonly missions: readonly HeldMission[];
   readonly introductions: Awaited<ReturnType<typeof introductionYear>>;
-  /** The months of the year in which views were counted. */
+  /** The whole months in which views were counted. */
   readonly views: Awaited<ReturnType<typeof viewsByMonth>>;
   readonly survey: SurveyResults | null;
   /** The territory's cohort of the year and the one before it, with every member as published. */
@@ -70,11 +74,17 @@ export async function yearReader(
   const candidates = picked ? cohorts.slice(cohorts.indexOf(picked) + 1) : cohorts;
   return (year) => {
     const cohort = picked && year === draft.year ? picked : cohortOfYear(candidates, year, reportedIn);
-    return readYear(ctx, territoryId, year, { cohorts, cohort, goals, isReported: year === draft.year });
+    return readYear(ctx, territoryId, year, {
+      cohorts,
+      cohort,
+      goals,
+      period: draft.settings.period,
+      isReported: year === draft.year,
+    });
   };
 }
 
-interface SharedData extends Pick<YearData, 'goals'> {
+interface SharedData extends Pick<YearData, 'goals' | 'period'> {
   readonly cohorts: readonly Cohort[];
   readonly cohort: Cohort | undefined;
   readonly isReported: boolean;
@@ -84,28 +94,38 @@ async function readYear(
   ctx: Ctx,
   territoryId: string,
   year: number,
-  { cohorts, cohort, goals, isReported }: SharedData,
+  { cohorts, cohort, goals, period, isReported }: SharedData,
 ): Promise<YearData> {
   const today = civilDay(ctx.now());
-  const until = today < `${year}-12-31` ? today : `${year}-12-31`;
+  const days = period ?? wholeYear(year);
+  const until = isWithin(today, days) || today < days.from ? today : days.to;
   const earlier = cohort && cohortBefore(cohorts, cohort);
   const members = cohort ? withoutTeamOnlyNames(await membersOf(ctx, cohort)) : [];
   const listed = members.filter((one) => one.status === 'listed').map((one) => one.slug);
-  const held = await eventsHeld(ctx, year);
+  const held = await eventsHeld(ctx, days);
   return {
     year,
+    period,
     today,
     until,
     register: await registerYear(ctx, year),
     members: await membershipYear(ctx, year),
-    events: await eventYear(ctx, year),
+    events: await eventYear(ctx, days),
     eventsHeld: held,
     participants: await countParticipants(ctx, held),
     subscribers: isReported && today <= `${year + 1}-12-31` ? await countSubscribers(ctx) : null,
-    missions: await missionsHeld(ctx, territoryId, `${year}-01-01`, until),
-    introductions: await introductionYear(ctx, year),
-    views: (await viewsByMonth(ctx)).filter(({ month, fr }) => fr !== null && month.startsWith(`${year}-`)),
-    survey: await surveyResults(ctx, year),
+    missions: await missionsHeld(ctx, territoryId, days.from, until),
+    introductions: period
+      ? {
+          accepted: await acceptedIntroductions(ctx, period),
+          answered: 0,
+          meeting: null,
+          contract: null,
+          investment: null,
+        }
+      : await introductionYear(ctx, year),
+    views: (await viewsByMonth(ctx)).filter(({ month, fr }) => fr !== null && isWithin(month, days)),
+    survey: period ? null : await surveyResults(ctx, year),
     cohort: cohort ? { ...cohort, members } : null,
     earlierCohort: earlier
       ? { ...earlier, members: withoutTeamOnlyNames(await membersOf(ctx, earlier)) }

@@ -174,6 +174,10 @@ function totalMeasure(data: YearData, own: RegisterTotal, counted: Sum): Measure
     display: {
       kind: 'figure',
       text: isKnown ? both((lang) => asMinimum(sumShort(sum, indicator.measure, lang), total, lang)) : null,
+      value:
+        isKnown && isPublic && !total.inBrackets
+          ? Number(sum) / (indicator.measure === 'money' ? 100 : 1)
+          : undefined,
     },
     basis: isKnown ? both((lang) => [coverage(lang), age(lang)].filter(Boolean).join(', ')) : undefined,
     covered: known,
@@ -188,7 +192,7 @@ export function totalMeasures(data: YearData, own: RegisterTotal, earlier: Finge
   const isMoney = indicator.measure === 'money';
   const comparison = likeForLike(own);
   const key = `${type}-all`;
-  const release = releaseSum(confidential, earlier.get(key));
+  const release = releaseSum(data.period ? [] : confidential, earlier.get(key));
   const open = {
     ...totalMeasure(data, own, { sum: total.sum, known: total.known, isPublic: true }),
     ...withheldOf(release),

@@ -30,35 +30,40 @@ import { cohortMeasures } from './cohort.component.ts';
 import { cohortShown } from './cohorts.rules.ts';
 import { withoutRepeatedCommitments } from './commitments.rules.ts';
 import { findingMeasures } from './findings.component.ts';
-import { fundingMeasures } from './funding.component.ts';
+import { fundingMeasures, yearRounds } from './funding.component.ts';
 import { availableHeadlines, defaultHeadlines, withNotesInReadingOrder } from './headlines.rules.ts';
 import { introductionMeasures } from './introductions.component.ts';
 import { mapMeasures } from './map.component.ts';
 import { missionMeasures } from './missions.component.ts';
 import { observatoryMeasures } from './observatory.component.ts';
 import { pageViewMeasures } from './page-views.component.ts';
+import { periodMeasures } from './period.component.ts';
 import { type YearData, yearReader } from './queries.ts';
 import { companyMeasures, totalMeasures } from './register.component.ts';
 import { surveyMeasures } from './survey.component.ts';
+import { withTargets } from './targets.component.ts';
 
-/** What this draft says today. `editions` are all the territory's: a withdrawn one may have been read too. */
+/** What this draft says today. `allEditions` are the territory's: a withdrawn one may have been read too. */
 export async function draftContent(
   { ctx, site }: { readonly ctx: Ctx; readonly site: Pick<SiteFrame, 'identity' | 'labelMention'> },
   draft: Draft,
-  editions: readonly Edition[],
+  allEditions: readonly Edition[],
   sinceLabel: readonly Measure[] = [],
 ): Promise<{ content: Content; omissions: Omission[] }> {
   const { year, settings } = draft;
+  const { period } = settings;
+  // The others hold no confidential value, and are not compared with.
+  const editions = allEditions.filter((one) => !one.settings.period);
   const territory = found(await findOrganisation(ctx, found(ctx.territory).slug));
   const reports = editions.map((one) => one.content);
   const readYear = await yearReader(ctx, territory.id, editions, draft);
   const measuresOf = (data: YearData): Measure[] => {
-    const earlier = publishedFingerprints(reports, data.year);
+    const earlier = publishedFingerprints(period ? [] : reports, data.year);
     const countedIn = data.register.perimeter.codes.toSorted().join(',');
     const ofDirectory = [
       ...companyMeasures(data, data.year < year),
       ...data.register.totals.flatMap((total) => totalMeasures(data, total, earlier)),
-      ...fundingMeasures(data),
+      ...fundingMeasures(data, yearRounds(data)),
     ];
     return [
       ...ofDirectory.map((one) => ({ ...one, countedIn })),
@@ -74,7 +79,7 @@ export async function draftContent(
       ...commitmentMeasures(data, settings.externalCommitments),
     ];
   };
-  const lastYear = currentEdition(editions, year - 1);
+  const lastYear = period ? undefined : currentEdition(editions, year - 1);
   const data = await readYear(year);
   // Releases could publish one cohort in two reports.
   const isRepeated = lastYear && data.cohort && cohortShown([data.cohort], lastYear);
@@ -82,22 +87,29 @@ export async function draftContent(
   const { colour, logo } = site.identity;
   const map = settings.hiddenSections.includes('map') ? [] : await mapMeasures(ctx, data, colour);
   const observatory = await observatoryMeasures(ctx, data);
+  const read = [
+    ...measuresOf(data),
+    ...map,
+    ...sinceLabel,
+    ...observatory,
+    ...(await findingMeasures(ctx, data)),
+  ];
+  const measures = period ? await periodMeasures(ctx, data, period, read) : read;
   const material = {
     settings,
     titleOf: sectionTitle,
-    measures: withoutRepeatedCommitments(
-      [...measuresOf(data), ...map, ...sinceLabel, ...observatory, ...(await findingMeasures(ctx, data))],
-      settings,
-    ),
+    measures: withoutRepeatedCommitments(withTargets(measures, settings, data.today), settings),
     published: published.filter(
       ({ section }) => !isRepeated || (section !== 'cohort' && section !== 'goals'),
     ),
-    computed: measuresOf(await readYear(year - 1)),
+    computed: period ? [] : measuresOf(await readYear(year - 1)),
   };
   const sections = sectionsOf(material);
   const { address, contact } = await letterheadAt(ctx, territory.id);
   const content = {
     year,
+    period,
+    hasBrief: true,
     territory: territory.name,
     colour,
     logo: logo?.split('/').at(-1),

@@ -1,8 +1,10 @@
-import type { Said } from '#kit/base/i18n.ts';
-import type { Measure, SectionKey } from './rules.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import { formatPeriod } from '#kit/dates/period.ts';
+import type { Content, Draft, Measure, SectionKey } from './rules.ts';
 
 export const sectionTitles: Readonly<Record<SectionKey, Said>> = {
   introduction: { fr: 'Édito', en: 'Foreword' },
+  targets: { fr: 'Cibles et résultats', en: 'Targets and results' },
   highlights: { fr: 'Faits marquants', en: 'Highlights' },
   findings: { fr: 'Ce qui distingue le territoire', en: 'What sets the territory apart' },
   companies: { fr: 'Entreprises', en: 'Companies' },
@@ -44,6 +46,8 @@ export function sectionTitle(section: SectionKey, shown: readonly Pick<Measure, 
 export const reportWords = {
   reports: { fr: 'Rapports annuels', en: 'Annual reports' },
   title: { fr: (year: number) => `Rapport annuel ${year}`, en: (year: number) => `Annual report ${year}` },
+  periodTitle: { fr: (period: string) => `Rapport ${period}`, en: (period: string) => `Report ${period}` },
+  periodFileName: { fr: 'rapport', en: 'report' },
   draft: { fr: 'Brouillon', en: 'Draft' },
   edition: {
     fr: (number: number, day: string) => `Édition ${number} du ${day}`,
@@ -53,3 +57,11 @@ export const reportWords = {
   docx: { fr: 'Télécharger le DOCX', en: 'Download the DOCX' },
   fileName: { fr: 'rapport-annuel', en: 'annual-report' },
 } as const;
+
+export function reportTitle({ year, period }: Pick<Content, 'year' | 'period'>, lang: Lang): string {
+  return period ? reportWords.periodTitle[lang](formatPeriod(period, lang)) : reportWords.title[lang](year);
+}
+
+export function draftTitle({ year, settings }: Omit<Draft, 'key'>, lang: Lang): string {
+  return reportTitle({ year, period: settings.period }, lang);
+}

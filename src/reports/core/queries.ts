@@ -5,9 +5,13 @@ import type { Draft, Edition } from './rules.ts';
 
 type Reader = Pick<Ctx, 'db' | 'territory'>;
 
+const keyAndYear = sql`year as key, case when year > 9999 then year / 100 else year end as year`;
+
 export async function readDrafts({ db, territory }: Reader): Promise<Draft[]> {
   const { rows } = await sql<Draft>`
-    select year, settings from reports.draft where territory_id = ${territory?.id ?? null}::uuid`.execute(db);
+    select ${keyAndYear}, settings from reports.draft where territory_id = ${territory?.id ?? null}::uuid`.execute(
+    db,
+  );
   return rows;
 }
 
@@ -19,11 +23,13 @@ interface EditionRow extends Omit<Edition, 'withdrawal'> {
 /** The territory's editions, withdrawn ones included, the latest first. */
 export async function readEditions({ db, territory }: Reader): Promise<Edition[]> {
   const { rows } = await sql<EditionRow>`
-    select e.id, year, number, settings, content, e.reason, published_at as "publishedAt",
+    select e.id, ${keyAndYear}, number, settings, content, e.reason, published_at as "publishedAt",
       jsonb_build_object('fr', pdf_fr_sha256, 'en', pdf_en_sha256) as pdf,
       jsonb_build_object('fr', docx_fr_sha256, 'en', docx_en_sha256) as docx, w.at as "withdrawnAt", w.reason as "withdrawnFor"
     from reports.edition as e left join reports.withdrawal as w on w.edition_id = e.id
-    where territory_id = ${territory?.id ?? null}::uuid order by year desc, number desc`.execute(db);
+    where territory_id = ${territory?.id ?? null}::uuid order by year desc, settings #>> '{period,to}' desc, key, number desc`.execute(
+    db,
+  );
   return rows.map(({ withdrawnAt, withdrawnFor, ...edition }) => ({
     ...edition,
     withdrawal: withdrawnAt && { reason: withdrawnFor, day: civilDay(withdrawnAt) },

@@ -1,4 +1,6 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Lang, Said } from '#kit/base/i18n.ts';
+import type { Period } from '#kit/dates/period.ts';
 import type { ImageFile } from '#kit/files/stored-image.ts';
 
 export const teamPath = '/territoire/rapports';
@@ -22,7 +24,7 @@ export const dataSections = [
 ] as const;
 /** Those that the preview names when they are empty. Keeping findings is a choice. */
 export type DataSection = Exclude<(typeof dataSections)[number], 'findings'>;
-export const sectionKeys = ['introduction', 'highlights', ...dataSections, 'outlook'] as const;
+export const sectionKeys = ['introduction', 'targets', 'highlights', ...dataSections, 'outlook'] as const;
 export type SectionKey = (typeof sectionKeys)[number];
 
 export const formats = ['pdf', 'docx'] as const;
@@ -42,8 +44,17 @@ export interface Highlight {
   readonly photo: Photo | null;
 }
 
+/** What was promised for the report's period: one of its figures, or something that the team counts itself. */
+export type Target = { readonly target: number } & (
+  | { readonly measure: string }
+  | { readonly name: Said; readonly result: number | null }
+);
+
 /** What the team chose and wrote. Older drafts and editions lack the optional ones. */
 export interface Settings {
+  /** Absent from an annual report. */
+  readonly period?: Period | undefined;
+  readonly targets?: readonly Target[];
   /** Markdown. Either language may be blank. */
   readonly texts: Readonly<Partial<Record<SectionKey, Said>>>;
   readonly hiddenSections: readonly SectionKey[];
@@ -63,6 +74,9 @@ export interface Settings {
 }
 
 export interface Draft {
+  /** In its addresses and in the column `year`: see `reportKey`. */
+  readonly key: number;
+  /** Of its last day. */
   readonly year: number;
   readonly settings: Settings;
 }
@@ -102,8 +116,8 @@ export interface DatedItem {
 }
 
 export type Display =
-  /** A null text is an unknown value, which only older editions show. */
-  | { readonly kind: 'figure'; readonly text: Said | null }
+  /** A null text is an unknown value, which only older editions show. `value`, in euros for an amount, is set against a target. */
+  | { readonly kind: 'figure'; readonly text: Said | null; readonly value?: number | undefined }
   | { readonly kind: 'chart'; readonly bars: readonly Bar[] }
   | { readonly kind: 'champions'; readonly champions: readonly Champion[] }
   | { readonly kind: 'timeline'; readonly items: readonly DatedItem[] }
@@ -122,6 +136,10 @@ export interface Measure {
   readonly basis?: Said | undefined;
   /** For a total, how many organisations it covers. Older editions say so only in `basis`. */
   readonly covered?: number | undefined;
+  /** In a report on another period, it is that of a whole year. */
+  readonly isYearly?: boolean | undefined;
+  /** Shown beside it, but not beside next year's. */
+  readonly target?: Said | undefined;
   /** It covers too little of the directory to be a headline figure. */
   readonly isSparse?: boolean | undefined;
   /** For a figure of the directory: the perimeter's codes. Editions without it counted the whole directory, by other rules. */
@@ -166,6 +184,10 @@ export interface Contact {
 /** The one description of a report, from which its page, PDF and DOCX are drawn. */
 export interface Content {
   readonly year: number;
+  /** Absent from an annual report. */
+  readonly period?: Period | undefined;
+  /** Its documents open on a brief. Older editions open on a cover. */
+  readonly hasBrief?: boolean;
   readonly territory: string;
   /** The territory's colour on that day, if it had one. */
   readonly colour?: string | undefined;
@@ -228,15 +250,29 @@ export function printedPhotos(content: Content): Photo[] {
   return photosOf({ cover: content.cover ?? null, highlights: highlightsOf(content) });
 }
 
-export function photoPath(year: number, { sha256 }: Photo): string {
-  return `${publicPath}/${year}/photos/${sha256}`;
+export function photoPath(key: number, { sha256 }: Photo): string {
+  return `${publicPath}/${key}/photos/${sha256}`;
 }
 
 /** `editions` are the latest first. */
-export function currentEdition(editions: readonly Edition[], year: number): Edition | undefined {
-  return editions.find((one) => one.year === year && one.withdrawal === null);
+export function currentEdition(editions: readonly Edition[], key: number): Edition | undefined {
+  return editions.find((one) => one.key === key && one.withdrawal === null);
 }
 
-export function editionPath({ year, number }: Edition, file = ''): string {
-  return `${publicPath}/${year}${file}?edition=${number}`;
+export function editionPath({ key, number }: Edition, file = ''): string {
+  return `${publicPath}/${key}${file}?edition=${number}`;
+}
+
+/** A year has room for this many reports on other periods. */
+const periodsMax = 99;
+
+/**
+ * An annual report's key is its year. Another's is the year of its last day, then its rank in two digits: 202601.
+ * Null if no rank is left. `others` are the territory's other drafts and editions.
+ */
+export function reportKey(year: number, period: Period | undefined, others: readonly Draft[]): number | null {
+  if (!period) return year;
+  const same = others.find(({ settings }) => isDeepStrictEqual(settings.period, period));
+  const keys = Array.from({ length: periodsMax }, (_, rank) => 100 * year + rank + 1);
+  return same?.key ?? keys.find((key) => !others.some((one) => one.key === key)) ?? null;
 }

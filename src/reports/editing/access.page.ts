@@ -8,7 +8,7 @@ import type { Draft, Edition } from '../core/rules.ts';
 export interface TeamReports {
   readonly drafts: readonly Draft[];
   readonly editions: readonly Edition[];
-  /** Of the year in the address. */
+  /** Of the report in the address. */
   readonly draft: Draft | undefined;
   readonly lastEdition: Edition | undefined;
 }
@@ -18,6 +18,6 @@ export async function teamReports({ ctx, viewer, params }: Visit): Promise<TeamR
   if (!ctx.territory || !may(viewer, reportPermissions, 'annual_report.manage', ctx.territory.id))
     throw new Stop('NOT_FOUND');
   const [drafts, editions] = [await readDrafts(ctx), await readEditions(ctx)];
-  const isAsked = ({ year }: Draft): boolean => String(year) === params['year'];
+  const isAsked = ({ key }: Draft): boolean => String(key) === params['year'];
   return { drafts, editions, draft: drafts.find(isAsked), lastEdition: editions.find(isAsked) };
 }

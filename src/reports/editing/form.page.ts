@@ -1,11 +1,16 @@
+import { isDeepStrictEqual } from 'node:util';
 import { type Cohort, listCohorts } from '#champions/public.ts';
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
+import { type Result, refuse } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
+import type { SomeField } from '#kit/fields/grouped-fields.ts';
 import { photoRefusals } from '#kit/fields/image.messages.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import { imageRefusals } from '#kit/files/images.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { formWords } from '#kit/forms/messages.ts';
@@ -16,13 +21,12 @@ import { surveyResults } from '#register/public.ts';
 import { headlineChoices } from '../content/headline-choices.component.ts';
 import { defaultHeadlines, headlinesMax } from '../content/headlines.rules.ts';
 import { reportedQuestions } from '../content/survey.component.ts';
-import { reportWords, sectionTitles } from '../core/messages.ts';
+import { draftTitle, reportWords, sectionTitles } from '../core/messages.ts';
 import {
   type Draft,
   dataSections,
-  type Highlight,
   noText,
-  type Photo,
+  reportKey,
   type SectionKey,
   type Settings,
   teamPath,
@@ -31,14 +35,25 @@ import { teamReports } from './access.page.ts';
 import { saveDraft } from './actions.ts';
 import { coverField, highlightsField, uploadLimits } from './highlight-fields.page.tsx';
 import { editRefusals, editWords, highlightWords } from './messages.ts';
+import { type Covered, periodField, targetsField } from './period-fields.page.ts';
 
 const textMax = 10_000;
 const yearsOffered = 10;
-const blank: Settings = { texts: {}, hiddenSections: [], hiddenQuestions: [], externalCommitments: false };
+const blank: Settings = {
+  texts: {},
+  hiddenSections: [],
+  hiddenQuestions: [],
+  externalCommitments: false,
+  headlines: defaultHeadlines,
+};
 
 interface Editing {
   /** The draft, or the last edition when a correction starts; null for a new report. */
   readonly stored: Draft | null;
+  /** Its first edition fixed its period. */
+  readonly isPublished: boolean;
+  /** The territory's drafts and editions, without that draft. */
+  readonly others: readonly Draft[];
   readonly suggestedYear: number;
   /** The years that may be chosen, each with its survey's questions. */
   readonly years: ReadonlyMap<number, ReturnType<typeof reportedQuestions>>;
@@ -59,9 +74,11 @@ async function load(visit: Visit): Promise<Editing> {
     const survey = await surveyResults(ctx, year);
     years.set(year, survey ? reportedQuestions(survey) : []);
   }
-  const isLastYearDone = [...drafts, ...editions].some((one) => one.year === thisYear - 1);
+  const isLastYearDone = [...drafts, ...editions].some((one) => one.key === thisYear - 1);
   return {
     stored,
+    isPublished: lastEdition !== undefined,
+    others: [...drafts.filter((one) => one !== draft), ...editions],
     suggestedYear: isLastYearDone || today >= `${thisYear}-11` ? thisYear : thisYear - 1,
     years,
     cohorts: (await listCohorts(ctx)).filter((one) => one.owner.id === ctx.territory?.id),
@@ -92,12 +109,12 @@ function surveyField(
 }
 
 /** Either language may be blank: neither stands for the other. */
-function textField(key: SectionKey, lang: Lang): FormField<Said> {
+function textField(key: SectionKey, lang: Lang, isOpen: boolean): FormField<Said> {
   const title = sectionTitles[key][lang];
   const text = (language: Said, name: string): FormField<string> =>
     ask.markdown(`${title}, ${language[lang]}`, { lines: 6, max: textMax }).named(name).or('');
   const both = { fr: text(formWords.inFrench, `${key}Fr`), en: text(formWords.inEnglish, `${key}En`) };
-  return ask.group(key === 'introduction' ? both : ask.section(title, both, { kind: 'group', folded: true }));
+  return ask.group(isOpen ? both : ask.section(title, both, { kind: 'group', folded: true }));
 }
 
 /** A list for each place. */
@@ -145,24 +162,22 @@ function cohortField({ cohorts, stored }: Editing, lang: Lang): FormField<string
     .askedIf(cohorts.length > 0);
 }
 
-function illustrationFields(
+type Values = Omit<Draft, 'key'>;
+
+/** The fields of a part, which is folded unless the draft's link asked for it. */
+function partOf(
   visit: Visit,
-  draft: Draft,
-): { highlights: FormField<readonly Highlight[]>; cover: FormField<Photo | null> } {
-  const w = highlightWords;
-  const [highlights, cover] = [highlightsField(visit, draft), coverField(visit, draft)];
-  return {
-    ...ask.section(sectionTitles.highlights, { highlights }, { kind: 'group', hint: w.hint }),
-    ...ask.section(w.cover, { cover }, { kind: 'group', hint: w.coverHint }),
-  };
+): <F extends Readonly<Record<string, SomeField>>>(name: string, label: Said, fields: F, hint?: Said) => F {
+  const asked = visit.url.searchParams.get('partie');
+  // A refused form opens the filled ones, since their files must be chosen again.
+  const folded = visit.request.method === 'POST' || 'always';
+  return (name, label, fields, hint) =>
+    ask.section(label, fields, { kind: 'group', hint, ...(name !== asked && { folded }) });
 }
 
-function draftFields(visit: Visit, editing: Editing): FormField<Draft> {
-  const { lang } = visit;
-  const { stored, suggestedYear, years, hasExternalCalls } = editing;
+function sectionFields(editing: Editing, stored: Draft, lang: Lang) {
   const w = editWords;
-  const offered = [...years.keys()];
-  const sections = {
+  return {
     hiddenSections: hiddenParts<SectionKey>(
       'show-',
       new Map(dataSections.map((key) => [key, sectionTitles[key]])),
@@ -170,43 +185,56 @@ function draftFields(visit: Visit, editing: Editing): FormField<Draft> {
     externalCommitments: ask
       .tick(w.external, { hint: w.externalHint })
       .named('external')
-      .askedIf(hasExternalCalls),
+      .askedIf(editing.hasExternalCalls),
     cohort: cohortField(editing, lang),
+    internalFigures: internalField(stored.settings.internalFigures),
+    surveys: ask.each([...editing.years], (survey) => surveyField(survey, lang)),
   };
+}
+
+function draftFields(visit: Visit, editing: Editing): FormField<Values> {
+  const { lang } = visit;
+  const [w, h, part, stored] = [editWords, highlightWords, partOf(visit), found(editing.stored)];
+  const offered = [...editing.years.keys()];
   const foreword = {
-    introduction: textField('introduction', lang),
+    introduction: textField('introduction', lang, true),
     signedBy: ask.text(w.signedBy, { hint: w.signedByHint, max: 120 }).or(''),
   };
-  const headlines = headlinesField(lang);
+  const written = [...dataSections, 'outlook' as const];
+  const asked = written.find((key) => key === visit.url.searchParams.get('partie'));
   const texts = ask.group<Settings['texts']>(
-    Object.fromEntries([...dataSections, 'outlook' as const].map((key) => [key, textField(key, lang)])),
+    Object.fromEntries(
+      [...new Set([asked ?? [], written].flat())].map((key) => [key, textField(key, lang, key === asked)]),
+    ),
   );
+  const covered: FormField<Covered> = editing.isPublished
+    ? ask.fixed({ year: stored.year, period: stored.settings.period })
+    : periodField(offered);
   return ask
     .group({
-      year: ask.one(w.year, offered, (year) => ({ value: `${year}`, label: `${year}` }), {
-        width: 'short',
-        prompt: false,
-      }),
-      ...ask.section(w.headlines, { headlines }, { kind: 'group', hint: w.headlinesHint }),
-      ...ask.section(sectionTitles.introduction, foreword, { kind: 'group' }),
-      ...ask.section(w.sections, sections, { kind: 'group' }),
-      internalFigures: internalField(stored?.settings.internalFigures),
-      surveys: ask.each([...years], (survey) => surveyField(survey, lang)),
-      ...ask.section(w.texts, { texts }, { kind: 'group' }),
-      ...illustrationFields(visit, stored ?? { year: suggestedYear, settings: blank }),
+      ...part('period', w.period, { covered }),
+      ...part('targets', sectionTitles.targets, { targets: targetsField }, w.targetsHint),
+      ...part('headlines', w.headlines, { headlines: headlinesField(lang) }, w.headlinesHint),
+      ...part('introduction', sectionTitles.introduction, foreword),
+      ...part('highlights', sectionTitles.highlights, { highlights: highlightsField(visit, stored) }, h.hint),
+      ...part('cover', h.cover, { cover: coverField(visit, stored) }, h.coverHint),
+      ...part('sections', w.sections, sectionFields(editing, stored, lang)),
+      ...part(asked ?? 'texts', w.texts, { texts }),
     })
-    .map<Draft>(
-      ({ year, surveys, introduction, ...settings }) => ({
+    .map<Values>(
+      ({ covered: { year, period }, surveys, introduction, ...settings }) => ({
         year,
         settings: {
           ...settings,
+          period,
           texts: { introduction, ...settings.texts },
           hiddenQuestions: surveys[offered.indexOf(year)]?.hidden ?? [],
         },
       }),
       ({ year, settings }) => ({
         ...settings,
-        year,
+        covered: { year, period: settings.period },
+        targets: settings.targets ?? [],
         introduction: settings.texts.introduction ?? noText,
         signedBy: settings.signedBy ?? '',
         cohort: settings.cohort ?? '',
@@ -219,25 +247,54 @@ function draftFields(visit: Visit, editing: Editing): FormField<Draft> {
     );
 }
 
-/** /territoire/rapports/nouveau and /territoire/rapports/:year/modifier */
+async function save(
+  ctx: Ctx,
+  { stored, others }: Editing,
+  sent: Submitted<Values>,
+): Promise<Result<number, 'PERIODS_TOO_MANY'> | Awaited<ReturnType<typeof saveDraft>>> {
+  const { year, settings } = sent.values;
+  const isSame = stored?.year === year && isDeepStrictEqual(stored.settings.period, settings.period);
+  const key = isSame ? stored.key : reportKey(year, settings.period, others);
+  if (key === null) return refuse('PERIODS_TOO_MANY');
+  return saveDraft(ctx, stored?.key ?? null, { ...sent, values: { key, year, settings } });
+}
+
+/** /territoire/rapports/nouveau: asks for the period, and leads to the draft. */
+export const newReportForm: ActScreens = fieldScreens({
+  load,
+  fields: (_, { years }) => periodField([...years.keys()]),
+  page: ({ lang }, { suggestedYear }) => ({
+    title: editWords.create[lang],
+    lead: editWords.formLead[lang],
+    crumbs: [{ path: teamPath, label: reportWords.reports[lang] }],
+    values: { year: suggestedYear },
+    button: editWords.save[lang],
+  }),
+  act: ({ ctx }, editing, { values: { year, period }, ...sent }) =>
+    save(ctx, editing, { ...sent, values: { year, settings: { ...blank, period } } }),
+  refusals: editRefusals,
+  faultFields: { YEAR_TAKEN: 'year' },
+  next: (key) => `${teamPath}/${key}`,
+});
+
+/** /territoire/rapports/:year/modifier?partie=<name> */
 export const reportForm: ActScreens = fieldScreens({
   load,
   fields: draftFields,
-  page: ({ lang }, { stored, suggestedYear }) => {
+  page: ({ lang }, { stored }) => {
     const [w, r] = [inLang(editWords, lang), inLang(reportWords, lang)];
     return {
-      title: stored ? w.editTitle : w.create,
-      lead: w.formLead,
+      kicker: draftTitle(found(stored), lang),
+      title: w.editTitle,
       crumbs: [{ path: teamPath, label: r.reports }],
-      values: { year: suggestedYear, settings: blank },
       saved: stored,
       button: w.save,
     };
   },
-  act: ({ ctx }, { stored }, sent) => saveDraft(ctx, stored?.year ?? null, sent),
+  act: ({ ctx }, editing, sent) => save(ctx, editing, sent),
   files: uploadLimits,
   takesPlainPost: true,
   refusals: { ...editRefusals, ...imageRefusals, ...photoRefusals },
   faultFields: { YEAR_TAKEN: 'year' },
-  next: (year) => `${teamPath}/${year}`,
+  next: (key) => `${teamPath}/${key}`,
 });

@@ -21,15 +21,15 @@ export const uploadLimits: FileLimits = { ...photoLimits, maxBytes: 4 * photoLim
 interface PhotoPlace {
   /** Of its posted names. */
   readonly prefix: string;
-  readonly year: number;
+  readonly key: number;
   readonly stored: Photo | null;
   /** The longest side that is kept, in pixels. */
   readonly side: number;
 }
 
 /** Without a new file, the stored photograph stays and takes the description that is sent. */
-function photoField(visit: Visit, { prefix, year, stored, side }: PhotoPlace): FormField<Photo | null> {
-  const shown = stored && <PhotoFigure visit={visit} year={year} photo={{ ...stored, credit: '' }} />;
+function photoField(visit: Visit, { prefix, key, stored, side }: PhotoPlace): FormField<Photo | null> {
+  const shown = stored && <PhotoFigure visit={visit} reportKey={key} photo={{ ...stored, credit: '' }} />;
   return ask
     .group({
       shown: ask.note('', shown).askedIf(stored !== null),
@@ -81,7 +81,7 @@ function highlightField(visit: Visit, draft: Draft, rank: number): FormField<Hig
       .said(w.text, { hint: w.textHint[lang](textMax), lines: 4, max: textMax })
       .named(`${prefix}text`)
       .ifBlank(null),
-    photo: photoField(visit, { prefix, year: draft.year, stored: stored?.photo ?? null, side: 1600 }),
+    photo: photoField(visit, { prefix, key: draft.key, stored: stored?.photo ?? null, side: 1600 }),
     isRemoved: ask
       .tick(w.remove)
       .named(`${prefix}remove`)
@@ -111,7 +111,7 @@ export function highlightsField(visit: Visit, draft: Draft): FormField<readonly 
     );
 }
 
-export function coverField(visit: Visit, { year, settings }: Draft): FormField<Photo | null> {
+export function coverField(visit: Visit, { key, settings }: Draft): FormField<Photo | null> {
   const stored = settings.cover ?? null;
-  return photoField(visit, { prefix: 'cover-', year, stored, side: 2000 });
+  return photoField(visit, { prefix: 'cover-', key, stored, side: 2000 });
 }

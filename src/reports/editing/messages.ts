@@ -4,10 +4,30 @@ export const editWords = {
   editTitle: { fr: 'Modifier le rapport', en: 'Edit the report' },
   correct: { fr: 'Corriger', en: 'Correct' },
   formLead: {
-    fr: 'Totem calcule les chiffres et les compare à l’année précédente. Une partie sans donnée ni texte n’apparaît pas. Vous verrez un aperçu avant de publier.',
-    en: 'Totem calculates the figures and compares them with the previous year. A section with no data or text is left out. You will see a preview before publishing.',
+    fr: 'Totem calcule les chiffres et prépare un brouillon, que vous complétez avant de le publier.',
+    en: 'Totem calculates the figures and prepares a draft, which you complete before you publish it.',
   },
   year: { fr: 'Année', en: 'Year' },
+  period: { fr: 'Période', en: 'Period' },
+  otherPeriod: { fr: 'Autre période', en: 'Another period' },
+  from: { fr: 'Premier jour', en: 'First day' },
+  to: { fr: 'Dernier jour', en: 'Last day' },
+  complete: { fr: 'À compléter\u00a0:', en: 'To complete:' },
+  noPeriodData: {
+    fr: 'les données manquent pour cette période.',
+    en: 'there is not enough data for this period.',
+  },
+  targetsHint: {
+    fr: 'Ce que vous avez promis pour cette période, à un financeur par exemple. Les montants sont en euros.',
+    en: 'What you aimed to reach in this period, as agreed with a funder for instance. Amounts are in euros.',
+  },
+  target: { fr: 'Cible', en: 'Target' },
+  addTarget: { fr: 'Ajouter une cible', en: 'Add a target' },
+  targetMeasure: { fr: 'Chiffre calculé par Totem', en: 'Figure calculated by Totem' },
+  targetValue: { fr: 'Valeur visée', en: 'Value to reach' },
+  ownTarget: { fr: 'Ou un chiffre que vous comptez vous-même', en: 'Or a figure that you count yourself' },
+  targetName: { fr: 'Nom du chiffre', en: 'Name of the figure' },
+  targetResult: { fr: 'Résultat', en: 'Result' },
   headlines: { fr: 'Chiffres à la une', en: 'Headline figures' },
   headlinesHint: {
     fr: 'Ils ouvrent le rapport, en grand et dans cet ordre. Un chiffre inconnu ou d’une partie masquée n’apparaît pas.',
@@ -204,6 +224,7 @@ export const publishWords = {
     fr: (year: number) => `Publier le rapport annuel ${year}\u00a0?`,
     en: (year: number) => `Publish the ${year} annual report?`,
   },
+  periodQuestion: { fr: 'Publier ce rapport\u00a0?', en: 'Publish this report?' },
   where: {
     fr: (address: string) =>
       `Tout le monde pourra le lire à l’adresse ${address} et le télécharger, en français et en anglais. Deviennent publics\u00a0:`,
@@ -244,9 +265,26 @@ export const editRefusals = {
     en: 'Choose the photo, or clear its description and caption.',
   },
   YEAR_TAKEN: {
-    fr: 'Un brouillon existe déjà pour cette année. Choisissez une autre année, ou modifiez ce brouillon.',
-    en: 'There is already a draft for this year. Choose another year, or edit that draft.',
+    fr: 'Un brouillon existe déjà pour cette période. Choisissez-en une autre, ou modifiez ce brouillon.',
+    en: 'There is already a draft for this period. Choose another, or edit that draft.',
   },
+  PERIOD_REVERSED: {
+    fr: 'Saisissez un dernier jour qui ne précède pas le premier.',
+    en: 'Enter a last day that is not before the first.',
+  },
+  PERIOD_TOO_LONG: {
+    fr: 'Saisissez une période de dix ans au plus.',
+    en: 'Enter a period of ten years at most.',
+  },
+  PERIODS_TOO_MANY: {
+    fr: 'Cette année a déjà 99 rapports. Supprimez un brouillon.',
+    en: 'This year already has 99 reports. Delete a draft.',
+  },
+  TARGET_UNCLEAR: {
+    fr: 'Choisissez un chiffre calculé par Totem, ou nommez le vôtre, mais pas les deux.',
+    en: 'Choose a figure calculated by Totem, or name your own, but not both.',
+  },
+  TARGET_ZERO: { fr: 'Saisissez une valeur supérieure à zéro.', en: 'Enter a value above zero.' },
   REPORT_CHANGED: {
     fr: 'Le rapport a changé depuis votre aperçu. Relisez-le, puis publiez-le.',
     en: 'The report has changed since your preview. Read it again, then publish it.',

@@ -19,7 +19,7 @@ const emptyCells = (column: string): Remedy => [
   `/territoire/acteurs?colonne=name&colonne=${column}&${column}-vide=oui`,
 ];
 
-function remediesFor({ section, measure }: Omission, year: number): readonly Remedy[] {
+function remediesFor({ section, measure }: Omission, year: number, reportKey: number): readonly Remedy[] {
   if (measure?.key === 'created') return [emptyCells('active_from')];
   if (measure?.key === 'sectors') return [emptyCells('domains')];
   const figures: readonly Remedy[] = [
@@ -37,7 +37,7 @@ function remediesFor({ section, measure }: Omission, year: number): readonly Rem
     survey: [['surveys', '/territoire/enquetes']],
     cohort: [
       ['champions', '/champions/selections'],
-      ['pickCohort', `${teamPath}/${year}/modifier`],
+      ['pickCohort', `${teamPath}/${reportKey}/modifier?partie=sections`],
     ],
     results: [],
     goals: [['champions', '/champions/selections']],
@@ -47,17 +47,18 @@ function remediesFor({ section, measure }: Omission, year: number): readonly Rem
 
 interface Props {
   readonly visit: Visit;
+  readonly reportKey: number;
   readonly content: Content;
   readonly omissions: readonly Omission[];
 }
 
 /** Tells the team what the report leaves out, and where to enter it. */
-export function Omissions({ visit, content, omissions }: Props): VNode | null {
+export function Omissions({ visit, reportKey, content, omissions }: Props): VNode | null {
   const { lang } = visit;
   const w = inLang(editWords, lang);
   // Entering more figures does not bring back a total that differs from a published one.
   const remedies = (one: Omission): Remedy[] =>
-    remediesFor(one, content.year).filter(
+    remediesFor(one, content.year, reportKey).filter(
       ([, path]) => one.withheld !== 'changed' && isOffered(visit.ctx, { path }),
     );
   // A remedy may belong to an area that this instance switched off. A ticked section is named all the same.
@@ -75,6 +76,7 @@ export function Omissions({ visit, content, omissions }: Props): VNode | null {
   const cause = ({ section, measure, withheld, isPartial }: Omission): string => {
     if (withheld === 'changed') return w.confidentialChanged;
     if (withheld === 'unsafe') return isPartial ? w.confidentialTooFew : w.onlyConfidential;
+    if (content.period && (measure || section !== 'cohort')) return w.noPeriodData;
     return measure ? w.noData : w.whyLeftOut[section];
   };
   const why = (one: Omission): string =>
@@ -97,7 +99,7 @@ export function Omissions({ visit, content, omissions }: Props): VNode | null {
         {notShown.map(({ say, keys }) => (
           <li key={keys[0]}>
             {say(keys.map((key) => headlineChoices.get(key)?.[lang] ?? key).join(', '))}{' '}
-            <a href={visit.href(`${teamPath}/${content.year}/modifier`)}>{w.chooseOthers}</a>
+            <a href={visit.href(`${teamPath}/${reportKey}/modifier?partie=headlines`)}>{w.chooseOthers}</a>
           </li>
         ))}
       </ul>

@@ -10,7 +10,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { groupedTab, type WorkspaceSource } from '#kit/http/workspace.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { reportWords } from '../core/messages.ts';
+import { draftTitle, reportWords } from '../core/messages.ts';
 import { reportPermissions } from '../core/permissions.ts';
 import { readEditions } from '../core/queries.ts';
 import { type Edition, publicPath, teamPath } from '../core/rules.ts';
@@ -30,7 +30,8 @@ export const workspace: WorkspaceSource = {
 };
 
 interface Row {
-  readonly year: number;
+  readonly key: number;
+  readonly title: string;
   readonly hasDraft: boolean;
   readonly edition: Edition | undefined;
 }
@@ -44,9 +45,9 @@ function RowLinks({ visit, row }: { readonly visit: Visit; readonly row: Row }):
   return (
     <span class="report-links">
       {links.map(({ path, label }) => (
-        <a key={path} href={visit.href(`${teamPath}/${row.year}${path}`)}>
+        <a key={path} href={visit.href(`${teamPath}/${row.key}${path}`)}>
           {label}
-          <span class="visually-hidden"> {row.year}</span>
+          <span class="visually-hidden"> {row.title}</span>
         </a>
       ))}
     </span>
@@ -58,12 +59,15 @@ export const showTeamReports: Screen = async (visit) => {
   const { lang } = visit;
   const [w, r] = [inLang(editWords, lang), inLang(reportWords, lang)];
   const { drafts, editions } = await teamReports(visit);
-  const years = [...new Set([...drafts, ...editions].map((one) => one.year))].sort((a, b) => b - a);
-  const rows = years.map((year) => ({
-    year,
-    hasDraft: drafts.some((one) => one.year === year),
-    edition: editions.find((one) => one.year === year),
-  }));
+  const reports = new Map([...drafts, ...editions].map((one) => [one.key, one]));
+  const rows = [...reports.values()]
+    .sort((a, b) => b.year - a.year || b.key - a.key)
+    .map(({ key, ...report }) => ({
+      key,
+      title: draftTitle(report, lang),
+      hasDraft: drafts.some((one) => one.key === key),
+      edition: editions.find((one) => one.key === key),
+    }));
   const stateOf = ({ edition }: Row): string => {
     if (!edition) return r.draft;
     return edition.withdrawal ? w.withdrawn : editionText(edition, lang);
@@ -86,8 +90,8 @@ export const showTeamReports: Screen = async (visit) => {
         columns={[
           {
             head: w.report,
-            cell: ({ year, edition }) => (
-              <a href={visit.href(`${edition ? publicPath : teamPath}/${year}`)}>{r.title(year)}</a>
+            cell: ({ key, title, edition }) => (
+              <a href={visit.href(`${edition ? publicPath : teamPath}/${key}`)}>{title}</a>
             ),
           },
           { head: w.state, cell: stateOf },
@@ -101,13 +105,13 @@ export const showTeamReports: Screen = async (visit) => {
 /** /territoire/rapports/:year/suppression */
 export const deletionForm: ActScreens = fieldScreens({
   load: async (visit) => found((await teamReports(visit)).draft),
-  page: ({ lang }, { year }) => ({
+  page: ({ lang }, draft) => ({
     title: editWords.deleteDraft[lang],
     lead: editWords.deleteLead[lang],
-    crumbs: [{ path: `${teamPath}/${year}`, label: reportWords.title[lang](year) }],
+    crumbs: [{ path: `${teamPath}/${draft.key}`, label: draftTitle(draft, lang) }],
     button: { label: editWords.deleteDraft[lang], kind: 'danger' },
   }),
-  act: ({ ctx }, { year }, { once }) => deleteDraft(ctx, year, once),
+  act: ({ ctx }, { key }, { once }) => deleteDraft(ctx, key, once),
   refusals: editRefusals,
   next: () => `${teamPath}?fait=suppression`,
 });
@@ -116,10 +120,10 @@ export const deletionForm: ActScreens = fieldScreens({
 export const withdrawalForm: ActScreens = fieldScreens({
   load: async (visit) => found((await teamReports(visit)).lastEdition),
   fields: { reason: ask.text(editWords.withdrawalReason, { hint: editWords.isPublic, max: 500 }) },
-  page: ({ lang }, { year, withdrawal }) => {
+  page: ({ lang }, { withdrawal, ...edition }) => {
     const [w, r] = [inLang(editWords, lang), inLang(reportWords, lang)];
     return {
-      kicker: r.title(year),
+      kicker: draftTitle(edition, lang),
       title: w.withdrawTitle,
       lead: w.withdrawLead,
       crumbs: [{ path: teamPath, label: r.reports }],
@@ -127,7 +131,7 @@ export const withdrawalForm: ActScreens = fieldScreens({
       button: { label: w.withdrawTitle, kind: 'danger' },
     };
   },
-  act: ({ ctx }, { year }, sent) => withdrawReport(ctx, year, sent),
+  act: ({ ctx }, { key }, sent) => withdrawReport(ctx, key, sent),
   refusals: editRefusals,
   next: () => `${teamPath}?fait=retrait`,
 });

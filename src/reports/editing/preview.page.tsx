@@ -14,7 +14,7 @@ import { page } from '#kit/ui/page.tsx';
 import { logoPath } from '#register/public.ts';
 import type { Omission } from '../content/assembly.rules.ts';
 import { draftContent } from '../content/report.component.ts';
-import { reportWords } from '../core/messages.ts';
+import { reportTitle, reportWords, sectionTitles } from '../core/messages.ts';
 import { type Draft, type Format, formats, type Measure, type Printed, teamPath } from '../core/rules.ts';
 import { Cover, ReportBody } from '../reading/body.component.tsx';
 import { fileName, renderReport } from '../reading/document.component.ts';
@@ -22,7 +22,7 @@ import { queued } from '../reading/report.page.tsx';
 import { readOnText } from '../reading/wording.component.ts';
 import { teamReports } from './access.page.ts';
 import { publishReport } from './actions.ts';
-import { editRefusals, editWords, publishWords } from './messages.ts';
+import { editRefusals, editWords, highlightWords, publishWords } from './messages.ts';
 import { Omissions } from './omissions.component.tsx';
 import { PublicParts } from './public-parts.component.tsx';
 
@@ -115,13 +115,56 @@ const publicationForm = memoize(
     }),
 );
 
-function DraftReport({ visit, preview }: { readonly visit: Visit; readonly preview: Preview }): VNode {
+interface DraftProps {
+  readonly visit: Visit;
+  readonly preview: Preview;
+}
+
+const partPath = (visit: Visit, part: string): string =>
+  visit.href(`${previewPath(visit)}/modifier?partie=${part}`);
+
+/** Links to the parts that the team has not written yet. */
+function Additions({ visit, preview: { content } }: DraftProps): VNode {
+  const { lang } = visit;
+  const absent = (['targets', 'introduction', 'highlights', 'outlook'] as const).filter(
+    (part) => !content.sections.some(({ key }) => key === part),
+  );
+  const links = [
+    ...absent.map((part) => [part, sectionTitles[part]] as const),
+    ['cover', highlightWords.cover],
+    ['sections', editWords.sections],
+  ] as const;
+  return (
+    <p class="report-links">
+      <strong>{editWords.complete[lang]}</strong>
+      {links.map(([part, label]) => (
+        <a key={part} href={partPath(visit, part)}>
+          {label[lang]}
+        </a>
+      ))}
+    </p>
+  );
+}
+
+function DraftReport({ visit, preview }: DraftProps): VNode {
+  const editLink = (part: string, title: string): VNode => (
+    <a class="report-edit no-print" href={partPath(visit, part)}>
+      {editWords.edit[visit.lang]}
+      <span class="visually-hidden"> {title}</span>
+    </a>
+  );
   return (
     <>
-      <Cover visit={visit} content={preview.content}>
-        <p class="report-title">{reportWords.title[visit.lang](preview.year)}</p>
+      <Cover visit={visit} reportKey={preview.key} content={preview.content}>
+        <p class="report-title">{reportTitle(preview.content, visit.lang)}</p>
       </Cover>
-      <ReportBody visit={visit} content={preview.content} logoAddress={logoPath} />
+      <ReportBody
+        visit={visit}
+        reportKey={preview.key}
+        editLink={editLink}
+        content={preview.content}
+        logoAddress={logoPath}
+      />
     </>
   );
 }
@@ -132,16 +175,23 @@ function askToPublish(visit: Visit, preview: Preview | null, labelMeasures: Labe
   const { lang } = visit;
   if (!preview) return redirect(visit, teamPath);
   return page(visit, {
-    title: publishWords.question[lang](preview.year),
+    title: preview.content.period
+      ? publishWords.periodQuestion[lang]
+      : publishWords.question[lang](preview.year),
     heading: {},
     crumbs: [
       { path: teamPath, label: reportWords.reports[lang] },
-      { path: previewPath(visit), label: reportWords.title[lang](preview.year) },
+      { path: previewPath(visit), label: reportTitle(preview.content, lang) },
     ],
     body: (
       <>
         <div class="panel report-question">
-          <PublicParts visit={visit} content={preview.content} settings={preview.settings} />
+          <PublicParts
+            visit={visit}
+            reportKey={preview.key}
+            content={preview.content}
+            settings={preview.settings}
+          />
           <Form visit={visit} thing={preview} />
         </div>
         <DraftReport visit={visit} preview={preview} />
@@ -159,7 +209,7 @@ async function previewPage(visit: Visit, labelMeasures: LabelMeasures): Promise<
   const [w, r] = [inLang(editWords, lang), inLang(reportWords, lang)];
   const base = previewPath(visit);
   return page(visit, {
-    title: r.title(preview.year),
+    title: reportTitle(preview.content, lang),
     crumbs: [{ path: teamPath, label: r.reports }],
     heading: {
       kicker: r.draft,
@@ -182,9 +232,17 @@ async function previewPage(visit: Visit, labelMeasures: LabelMeasures): Promise<
     body: (
       <>
         <div class="no-print">
-          <Omissions visit={visit} content={preview.content} omissions={preview.omissions} />
+          <Additions visit={visit} preview={preview} />
         </div>
         <DraftReport visit={visit} preview={preview} />
+        <div class="no-print">
+          <Omissions
+            visit={visit}
+            reportKey={preview.key}
+            content={preview.content}
+            omissions={preview.omissions}
+          />
+        </div>
       </>
     ),
   });

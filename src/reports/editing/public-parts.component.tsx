@@ -19,12 +19,13 @@ import { publishWords } from './messages.ts';
 
 interface Props {
   readonly visit: Visit;
+  readonly reportKey: number;
   readonly content: Content;
   readonly settings: Settings;
 }
 
 /** Says what publishing this report makes public. */
-export function PublicParts({ visit, content, settings }: Props): VNode {
+export function PublicParts({ visit, reportKey, content, settings }: Props): VNode {
   const { lang } = visit;
   const w = inLang(publishWords, lang);
   const entries = entriesOf(content);
@@ -47,7 +48,7 @@ export function PublicParts({ visit, content, settings }: Props): VNode {
   ];
   return (
     <>
-      <p>{w.where(visit.site.publicUrl + visit.href(`${publicPath}/${content.year}`))}</p>
+      <p>{w.where(visit.site.publicUrl + visit.href(`${publicPath}/${reportKey}`))}</p>
       <ul>
         {parts
           .filter(([, names]) => names.length > 0)

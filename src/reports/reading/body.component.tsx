@@ -6,11 +6,18 @@ import type { Visit } from '#kit/http/visit.ts';
 import type { ContactBlock } from '#kit/pdf/brochure.ts';
 import { documentColours } from '#kit/pdf/document-colours.ts';
 import { headlines } from '../content/headlines.rules.ts';
-import { type Content, entriesOf, type Section } from '../core/rules.ts';
+import { type Content, entriesOf, type Section, type SectionKey } from '../core/rules.ts';
 import { Entries, Figure, type LogoAddress } from './entries.component.tsx';
 import { Highlights, PhotoFigure } from './highlights.component.tsx';
 import { readingWords } from './messages.ts';
-import { annexLead, contactOf, headlineDetails, noteGroups, textLanguage } from './wording.component.ts';
+import {
+  annexLead,
+  contactOf,
+  headlineDetails,
+  headlinesTitle,
+  noteGroups,
+  textLanguage,
+} from './wording.component.ts';
 
 interface ContentProps {
   readonly content: Content;
@@ -24,19 +31,20 @@ function colourStyle({ colour }: Content): Record<string, string> {
 
 interface CoverProps {
   readonly visit: Visit;
+  readonly reportKey: number;
   readonly content: Content;
   /** They hold the title. */
   readonly children: ComponentChildren;
 }
 
-export function Cover({ visit, content, children }: CoverProps): VNode {
+export function Cover({ visit, reportKey, content, children }: CoverProps): VNode {
   return (
     <div class="report-cover" style={colourStyle(content)}>
       <div>
         <p class="report-territory">{content.territory}</p>
         {children}
       </div>
-      {content.cover && <PhotoFigure visit={visit} year={content.year} photo={content.cover} />}
+      {content.cover && <PhotoFigure visit={visit} reportKey={reportKey} photo={content.cover} />}
     </div>
   );
 }
@@ -126,12 +134,15 @@ function ContactDetails({ contact }: { readonly contact: ContactBlock }): VNode 
 
 interface BodyProps {
   readonly visit: Visit;
+  readonly reportKey: number;
   readonly content: Content;
   readonly logoAddress: LogoAddress;
+  /** In a draft, the link that edits a part. */
+  readonly editLink?: (part: SectionKey | 'headlines', title: string) => VNode;
 }
 
 /** A report after its cover, published or not. */
-export function ReportBody({ visit, content, logoAddress }: BodyProps): VNode {
+export function ReportBody({ visit, reportKey, content, logoAddress, editLink }: BodyProps): VNode {
   const { lang } = visit;
   const { year, sections } = content;
   const w = inLang(readingWords, lang);
@@ -156,15 +167,19 @@ export function ReportBody({ visit, content, logoAddress }: BodyProps): VNode {
       )}
       {headlines(content).length > 0 && (
         <section data-report="">
-          <h2>{w.headlines}</h2>
+          <h2>{headlinesTitle(content, lang)}</h2>
+          {editLink?.('headlines', headlinesTitle(content, lang))}
           <Headlines content={content} lang={lang} />
         </section>
       )}
       {sections.map((section) => (
         <section key={section.key} id={section.key} data-report="">
           <h2>{section.title[lang]}</h2>
+          {editLink?.(section.key, section.title[lang])}
           <SectionText section={section} lang={lang} />
-          {section.highlights && <Highlights visit={visit} year={year} highlights={section.highlights} />}
+          {section.highlights && (
+            <Highlights visit={visit} reportKey={reportKey} highlights={section.highlights} />
+          )}
           <Entries entries={section.entries} year={year} lang={lang} logoAddress={logoAddress} />
         </section>
       ))}

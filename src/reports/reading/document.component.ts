@@ -9,7 +9,7 @@ import type { PageHead, PdfBar } from '#kit/pdf/pdf-document.ts';
 import { letterheadOf } from '#people/public.ts';
 import { logoBytes, monogramOf, summaryIn, withDefaultLogo } from '#register/public.ts';
 import { headlines } from '../content/headlines.rules.ts';
-import { reportWords } from '../core/messages.ts';
+import { reportTitle, reportWords, sectionTitles } from '../core/messages.ts';
 import {
   type Bar,
   type Champion,
@@ -23,6 +23,7 @@ import {
   type Printed,
   printedPhotos,
   type Section,
+  type SectionKey,
 } from '../core/rules.ts';
 import { readingWords } from './messages.ts';
 import {
@@ -31,6 +32,7 @@ import {
   detailsOf,
   editionText,
   headlineDetails,
+  headlinesTitle,
   noteGroups,
   paragraphsOf,
   previousBarText,
@@ -161,6 +163,64 @@ function sectionBlocks(section: Section, printing: Printing): Block[] {
   ];
 }
 
+const [briefFindings, briefChampions, briefTextMax] = [3, 12, 600];
+
+/** A foreword of one short paragraph, and the targets, are not printed again after the brief. */
+function isWhollyInBrief({ key, text }: Section, { hasBrief }: Content): boolean {
+  const isShort = (one: string): boolean => openingOf(one) === one.trim();
+  return (
+    Boolean(hasBrief) && (key === 'targets' || (key === 'introduction' && Object.values(text).every(isShort)))
+  );
+}
+
+/** The first paragraph of a foreword, unless it is long. */
+function openingOf(text: string): string {
+  const first = paragraphsOf(text).find((one) => !one.startsWith('#')) ?? '';
+  return first.length > briefTextMax ? '' : first;
+}
+
+/** The first page: the foreword's opening, the headline figures, the targets, the first findings and the champions. */
+function briefBlocks(content: Content, items: readonly KeyFigure[], printing: Printing): Block[] {
+  const { lang } = printing;
+  const section = (key: SectionKey): Section | undefined => content.sections.find((one) => one.key === key);
+  const titled = (title: string, blocks: readonly Block[]): Block[] =>
+    blocks.length > 0 ? [heading(title), ...blocks] : [];
+  const [foreword, findings] = [section('introduction'), section('findings')?.entries ?? []];
+  const text = openingOf(foreword?.text[lang] ?? '');
+  const names = championsOf(content).map((one) => one.name);
+  const listed = [...names.slice(0, briefChampions), ...(names.length > briefChampions ? ['…'] : [])];
+  const statements = findings
+    .slice(0, briefFindings)
+    .map((one): Block => ({ kind: 'caption', ...captionOf(one, printing) }));
+  return [
+    ...(foreword && text
+      ? [
+          {
+            kind: 'foreword',
+            text,
+            lang: textLanguage(foreword.text, lang),
+            by: foreword.signedBy ?? '',
+          } as const,
+        ]
+      : []),
+    ...titled(
+      headlinesTitle(content, lang),
+      items.length > 0 ? [{ kind: 'keyFigures', large: false, items }] : [],
+    ),
+    ...(section('targets')?.entries ?? []).flatMap((one): Block[] => [
+      heading(sectionTitles.targets[lang]),
+      { kind: 'caption', ...captionOf(one, printing) },
+      ...[panelOf(one, printing) ?? []].flat(),
+    ]),
+    ...titled(sectionTitles.findings[lang], statements),
+    ...titled(
+      readingWords.champions[lang],
+      names.length > 0 ? [{ kind: 'paragraph', text: listed.join(' · ') }] : [],
+    ),
+    { kind: 'endOfBrief' },
+  ];
+}
+
 function reportBlocks(content: Content, printing: Printing): Block[] {
   const { year, lang } = printing;
   const w = inLang(readingWords, lang);
@@ -175,9 +235,11 @@ function reportBlocks(content: Content, printing: Printing): Block[] {
     groups: noteGroups(content, lang),
   };
   const contact = contactOf(content, printing.site, lang);
+  const opening: Block[] = [heading(w.headlines), { kind: 'keyFigures', large: true, items }];
+  const sections = content.sections.filter((one) => !isWhollyInBrief(one, content));
   return [
-    ...(items.length > 0 ? [heading(w.headlines), { kind: 'keyFigures', large: true, items } as const] : []),
-    ...content.sections.flatMap((section) => sectionBlocks(section, printing)),
+    ...(content.hasBrief ? briefBlocks(content, items, printing) : items.length > 0 ? opening : []),
+    ...sections.flatMap((section) => sectionBlocks(section, printing)),
     ...(entriesOf(content).length > 0 ? [annex] : []),
     ...(contact ? [contact] : []),
   ];
@@ -186,13 +248,13 @@ function reportBlocks(content: Content, printing: Printing): Block[] {
 /** Release d53429cc did not store its DOCX files, so its editions must still be drawn the same: see `issued.test.ts`. */
 export function reportDocument(printed: Printed, printing: Printing, now: Date): Brochure {
   const { content, reason, publishedAt } = printed;
-  const { year, lang } = printing;
+  const { lang } = printing;
   const w = inLang(readingWords, lang);
   return {
     layout: 'brochure',
     standard: 'ua-1',
     lang,
-    title: reportWords.title[lang](year),
+    title: reportTitle(content, lang),
     subtitle: content.territory,
     cover: true,
     coverPicture: pictureOf(content.cover, printing),
@@ -240,5 +302,9 @@ export async function renderReport(
 
 export function fileName({ content, number, publishedAt }: Printed, format: Format, lang: Lang): string {
   const version = publishedAt ? `edition-${number}` : reportWords.draft[lang].toLowerCase();
-  return `${reportWords.fileName[lang]}-${content.year}-${version}.${format}`;
+  const { year, period } = content;
+  const name = period
+    ? [reportWords.periodFileName[lang], period.from, period.to]
+    : [reportWords.fileName[lang], year];
+  return `${name.join('-')}-${version}.${format}`;
 }

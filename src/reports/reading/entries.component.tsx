@@ -49,12 +49,15 @@ function Details({ lines }: { readonly lines: readonly string[] }): VNode {
 }
 
 export function Figure({ details, ...props }: LabelProps & { readonly details: readonly string[] }): VNode {
+  const value = valueText(props.entry, props.lang);
   return (
     <li>
       <p class="report-figure-name">
         <Label {...props} />
       </p>
-      <p class="report-number">{valueText(props.entry, props.lang)}</p>
+      <p class="report-number" data-long={value.length > 10 || undefined}>
+        {value}
+      </p>
       <Details lines={details} />
     </li>
   );

@@ -6,15 +6,15 @@ import { paragraphsOf, textLanguage } from './wording.component.ts';
 
 interface Props {
   readonly visit: Visit;
-  readonly year: number;
+  readonly reportKey: number;
 }
 
-export function PhotoFigure({ visit, year, photo }: Props & { readonly photo: Photo }): VNode {
+export function PhotoFigure({ visit, reportKey, photo }: Props & { readonly photo: Photo }): VNode {
   const { alt, credit, width, height } = photo;
   return (
     <figure class="report-photo">
       <img
-        src={visit.href(photoPath(year, photo))}
+        src={visit.href(photoPath(reportKey, photo))}
         alt={alt[visit.lang]}
         lang={textLanguage(alt, visit.lang)}
         width={width}

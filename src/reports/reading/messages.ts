@@ -3,6 +3,8 @@ export const readingWords = {
   unknown: { fr: 'non connu', en: 'not known' },
   contents: { fr: 'Sommaire', en: 'Contents' },
   headlines: { fr: 'L’année en chiffres', en: 'The year in figures' },
+  periodHeadlines: { fr: 'La période en chiffres', en: 'The period in figures' },
+  champions: { fr: 'Les champions', en: 'The champions' },
   annex: { fr: 'Annexe\u00a0: méthode et sources', en: 'Annex: method and sources' },
   contact: { fr: 'Nous contacter', en: 'Contact us' },
   openNote: { fr: 'Définition et source, note', en: 'Definition and source, note' },
@@ -29,6 +31,11 @@ export const readingWords = {
     en: (day: string) => `Figures as of ${day}.`,
   },
   notOver: { fr: 'L’année n’était pas terminée.', en: 'The year had not yet ended.' },
+  periodNotOver: { fr: 'La période n’était pas terminée.', en: 'The period had not yet ended.' },
+  notSplit: {
+    fr: 'Un chiffre qui n’est connu que par année n’est pas découpé\u00a0: il est donné pour l’année entière.',
+    en: 'A figure that is known only by its year is not split: it is given for the whole year.',
+  },
   missingValues: {
     fr: 'Une valeur manquante n’est jamais comptée comme zéro\u00a0: un total dit combien d’organisations il couvre.',
     en: 'A missing value is never counted as zero: a total says how many organisations it covers.',

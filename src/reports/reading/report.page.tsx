@@ -12,7 +12,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { logoBytes } from '#register/public.ts';
-import { reportWords } from '../core/messages.ts';
+import { reportTitle, reportWords } from '../core/messages.ts';
 import { reportPermissions } from '../core/permissions.ts';
 import { readDrafts, readEditions } from '../core/queries.ts';
 import {
@@ -34,9 +34,9 @@ import { editionText } from './wording.component.ts';
 
 export const queued = createQueue();
 
-/** The editions of the year in the address, and the one asked for: the latest by default. */
+/** The editions of the report in the address, and the one asked for: the latest by default. */
 async function editionAsked({ ctx, params, url }: Visit): Promise<{ edition: Edition; all: Edition[] }> {
-  const all = (await readEditions(ctx)).filter((one) => String(one.year) === params['year']);
+  const all = (await readEditions(ctx)).filter((one) => String(one.key) === params['year']);
   const asked = url.searchParams.get('edition');
   return { edition: found(all.find((one) => asked === null || String(one.number) === asked)), all };
 }
@@ -46,21 +46,21 @@ export const showReports: Screen = async (visit) => {
   const { lang } = visit;
   const r = inLang(reportWords, lang);
   const editions = await readEditions(visit.ctx);
-  const current = editions.filter((one) => one === currentEdition(editions, one.year));
+  const current = editions.filter((one) => one === currentEdition(editions, one.key));
   return page(visit, {
     title: r.reports,
     heading: { lead: current.length === 0 && readingWords.none[lang] },
     body: current.map((edition, rank) => (
       <section key={edition.id}>
         <h2>
-          <a href={visit.href(`${publicPath}/${edition.year}`)}>{r.title(edition.year)}</a>
+          <a href={visit.href(`${publicPath}/${edition.key}`)}>{reportTitle(edition.content, lang)}</a>
         </h2>
         <p class="muted">{editionText(edition, lang)}</p>
         {rank === 0 && (
           <Headlines
             content={edition.content}
             lang={lang}
-            notesAt={visit.href(`${publicPath}/${edition.year}`)}
+            notesAt={visit.href(`${publicPath}/${edition.key}`)}
           />
         )}
         {rank === 0 && <MethodLink visit={visit} section="report" />}
@@ -92,12 +92,12 @@ export const showReport: Screen = async (visit) => {
   const { lang } = visit;
   const [w, r] = [inLang(readingWords, lang), inLang(reportWords, lang)];
   const { edition, all } = await editionAsked(visit);
-  const { year, content, withdrawal, reason } = edition;
-  const frame = { title: r.title(year), crumbs: [{ path: publicPath, label: r.reports }] };
-  const current = currentEdition(all, year);
+  const { key, content, withdrawal, reason } = edition;
+  const frame = { title: reportTitle(content, lang), crumbs: [{ path: publicPath, label: r.reports }] };
+  const current = currentEdition(all, key);
   const latest = current && current !== edition && (
     <p>
-      <a href={visit.href(`${publicPath}/${year}`)}>{w.latest}</a>
+      <a href={visit.href(`${publicPath}/${key}`)}>{w.latest}</a>
     </p>
   );
   if (withdrawal)
@@ -118,7 +118,7 @@ export const showReport: Screen = async (visit) => {
       : reason !== '' && { kind: 'info', text: w.correction + w.colon + reason },
     body: (
       <>
-        <Cover visit={visit} content={content}>
+        <Cover visit={visit} reportKey={key} content={content}>
           <h1>{frame.title}</h1>
           <p>{editionText(edition, lang)}</p>
           <p class="report-links no-print">
@@ -130,9 +130,10 @@ export const showReport: Screen = async (visit) => {
           </p>
         </Cover>
         <ReportBody
+          reportKey={key}
           visit={visit}
           content={content}
-          logoAddress={(hash) => visit.href(`${publicPath}/${year}/logos/${hash}`)}
+          logoAddress={(hash) => visit.href(`${publicPath}/${key}/logos/${hash}`)}
         />
         {all.length > 1 && <Editions visit={visit} all={all} />}
       </>
@@ -143,7 +144,7 @@ export const showReport: Screen = async (visit) => {
 /** GET /rapports-annuels/:year/logos/:hash: a champion's logo as it was published, even if the directory has another today. */
 export const showReportLogo: Screen = async ({ ctx, params: { year, hash = '' } }) => {
   const isPublished = (await readEditions(ctx))
-    .filter((one) => String(one.year) === year && one.withdrawal === null)
+    .filter((one) => String(one.key) === year && one.withdrawal === null)
     .some((one) => championsOf(one.content).some(({ logo }) => logo === hash));
   const bytes = found(isPublished ? await logoBytes(ctx, hash) : null);
   return new Response(new Uint8Array(bytes), {
@@ -156,7 +157,7 @@ export const showReportPhoto: Screen = async (visit) => {
   const { ctx, viewer, params } = visit;
   const { year, hash = '' } = params;
   const hasPhoto = (one: Draft): boolean =>
-    String(one.year) === year && photosOf(one.settings).some(({ sha256 }) => sha256 === hash);
+    String(one.key) === year && photosOf(one.settings).some(({ sha256 }) => sha256 === hash);
   const editions = (await readEditions(ctx)).filter(hasPhoto);
   // Caches ask again each time, so that a withdrawal takes effect at once.
   if (editions.some((one) => one.withdrawal === null))

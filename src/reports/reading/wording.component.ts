@@ -15,9 +15,14 @@ export function editionText({ number, publishedAt }: Printed, lang: Lang): strin
     : reportWords.draft[lang];
 }
 
-export function readOnText({ day, year }: Content, lang: Lang): string {
+export function readOnText({ day, year, period }: Content, lang: Lang): string {
   const text = readingWords.readOn[lang](formatPartialDate(day, lang));
-  return day > `${year}-12-31` ? text : `${text} ${readingWords.notOver[lang]}`;
+  if (day > (period?.to ?? `${year}-12-31`)) return text;
+  return `${text} ${readingWords[period ? 'periodNotOver' : 'notOver'][lang]}`;
+}
+
+export function headlinesTitle({ period }: Content, lang: Lang): string {
+  return readingWords[period ? 'periodHeadlines' : 'headlines'][lang];
 }
 
 /** Only older editions hold an unknown value. */
@@ -36,15 +41,20 @@ function previousText({ previous }: Entry, year: number, lang: Lang): string {
 
 /** The small lines under a figure or a caption. */
 export function detailsOf(entry: Entry, year: number, lang: Lang): string[] {
-  const { basis, previous, comparison } = entry;
-  return [basis?.[lang], previousText(entry, year, lang), previous && comparison?.[lang]].flatMap(
-    (line) => line || [],
-  );
+  const { basis, target, previous, comparison } = entry;
+  return [
+    target?.[lang],
+    basis?.[lang],
+    previousText(entry, year, lang),
+    previous && comparison?.[lang],
+  ].flatMap((line) => line || []);
 }
 
 /** A total that covers only some organisations says so, and leaves last year's value to its section. */
 export function headlineDetails(entry: Entry, year: number, lang: Lang): string[] {
-  return entry.basis ? [entry.basis[lang]] : detailsOf(entry, year, lang);
+  return entry.basis
+    ? [entry.target, entry.basis].flatMap((one) => one?.[lang] ?? [])
+    : detailsOf(entry, year, lang);
 }
 
 export function previousBarText({ previous }: Entry, bar: Bar, year: number, lang: Lang): string {
@@ -105,7 +115,12 @@ export function annexLead(content: Content, lang: Lang): string {
   const w = inLang(readingWords, lang);
   const isAnyComputed = entriesOf(content).some((one) => one.previous?.isComputed);
   const computed = isAnyComputed ? [w.computed(content.year - 1)] : [];
-  return [readOnText(content, lang), ...computed, w.missingValues, w.secrecy].join(' ');
+  return [
+    readOnText(content, lang),
+    ...computed,
+    w.missingValues,
+    content.period ? w.notSplit : w.secrecy,
+  ].join(' ');
 }
 
 /** A text that was written in one language stands in both. */
