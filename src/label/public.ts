@@ -23,6 +23,7 @@ export { publicSlideNames } from './council-note/slides/queries.ts';
 export { type GrantedLabel, grantedLabels, grantHashes } from './decisions/grants.queries.ts';
 export { type LabelGrant, labelHolder } from './decisions/grants.rules.ts';
 export { type CallWinners, callWinners, type Winner } from './decisions/winners/queries.ts';
+export { leadersBlock } from './dossier/embeds/champions.queries.ts';
 export { evidenceSlug } from './dossier/figures/queries.ts';
 export { closingLabelDrafts } from './drafting/closing-drafts.queries.ts';
 export { firstApplication } from './drafting/drafts.queries.ts';

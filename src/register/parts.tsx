@@ -5,6 +5,7 @@ export { mapOverview } from './charts/map-overview.component.tsx';
 export { mapPicture } from './charts/map-picture.component.tsx';
 export { worldSketch } from './charts/world-map.component.tsx';
 export { ClosedTag, closureText } from './core/closed-tag.component.tsx';
+export { RoundsDownloads } from './dashboards/funding.component.tsx';
 export { observatoryAnswers } from './dashboards/observatory/answers.component.ts';
 export { directoryBlock, directoryBlockChoices } from './data-blocks/blocks.component.ts';
 export { findingChart } from './data-blocks/finding.component.ts';

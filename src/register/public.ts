@@ -142,7 +142,7 @@ export {
   relationTypes,
 } from './core/vocabulary.rules.ts';
 export { type DirectoryRow, publicDirectory } from './dashboards/directory.queries.ts';
-export { type PeriodRounds, periodRounds } from './dashboards/funding.queries.ts';
+export { hasPublicRounds, periodRounds } from './dashboards/funding.queries.ts';
 export { fundingOf } from './dashboards/funding.rules.ts';
 export { keyTotals } from './dashboards/key-totals.queries.ts';
 export { readObservatory } from './dashboards/observatory/queries.ts';

@@ -97,6 +97,8 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/acteurs/suggestions': null,
   '/acteurs/tableau.svg': null,
   '/acteurs/tableau.csv': null,
+  '/acteurs/tableau/levees.csv': null,
+  '/acteurs/tableau/levees.pdf': null,
   '/acteurs/chiffres.csv': null,
   '/acteurs/chiffres.json': null,
   '/acteurs/chiffres.schema.json': null,

@@ -151,14 +151,14 @@ export const bookletWords = {
     en: (count: number, day: string) =>
       `${counted(count, 'en', 'organisation')}, public figures as of ${day}`,
   },
-  contents: { fr: 'Sommaire', en: 'Contents' },
+  meet: { fr: 'Les rencontrer', en: 'Meet them' },
   online: {
     fr: 'Cette liste en ligne, pour demander des mises en relation',
     en: 'This list online, to request introductions',
   },
   reading: {
-    fr: 'Liste choisie dans l’annuaire par un visiteur. Chaque page cite ses sources, et omet ce qui est inconnu ou non public. Les fonds levés sont le total des levées publiées, hors subventions et dette ; « ≥ » indique qu’un montant manque.',
-    en: 'A visitor chose this list from the directory. Each page cites its sources, and leaves out what is unknown or not public. Funds raised are the total of published rounds, excluding grants and debt; “≥” means that an amount is missing.',
+    fr: 'Liste choisie dans l’annuaire par un visiteur. Chaque fiche cite ses sources, et omet ce qui est inconnu ou non public. Les fonds levés sont le total des levées publiées, hors subventions et dette ; « ≥ » indique qu’un montant manque.',
+    en: 'A visitor chose this list from the directory. Each entry cites its sources, and leaves out what is unknown or not public. Funds raised are the total of published rounds, excluding grants and debt; “≥” means that an amount is missing.',
   },
   file: { fr: 'ma-liste', en: 'shortlist' },
   empty: {

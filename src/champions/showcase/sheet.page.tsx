@@ -133,7 +133,7 @@ function membershipText({ owner, callPath, title, asOf }: Cohort, lang: Lang): s
   return `${owner.name}, ${(callPath ? winnerOf(title) : title)[lang]}, ${assessed}`;
 }
 
-function factsOf({ champion, cohort, stage, purchase, founders = [], lang }: Sheet): PdfFact[] {
+export function factsOf({ champion, cohort, stage, purchase, founders = [], lang }: Sheet): PdfFact[] {
   const { actor, headlines, countries, handPick, needs } = champion;
   const w = inLang(showcaseWords, lang);
   const figures = headlineTypes.map((type): [string, string | null] => {
@@ -170,9 +170,9 @@ function factsOf({ champion, cohort, stage, purchase, founders = [], lang }: She
   return rows.flatMap(([label, value]) => (value ? { label, value } : []));
 }
 
-function blocksOf({ champion: { actor, facts, headlines, offices }, day, lang }: Sheet): PdfBlock[] {
-  const w = inLang(showcaseWords, lang);
-  const rounds = headlines.round.facts
+/** The latest ones first: their date, stage, amount and investors. */
+export function roundRows({ champion: { headlines }, lang }: Sheet): string[][] {
+  return headlines.round.facts
     .slice(-roundsMax)
     .toReversed()
     .map((one) => [
@@ -181,6 +181,10 @@ function blocksOf({ champion: { actor, facts, headlines, offices }, day, lang }:
       factText(one, lang),
       shortened(one.parties.map((party) => party.name).join(', '), 120),
     ]);
+}
+
+export function citationsOf({ champion: { actor, facts, headlines, offices }, day, lang }: Sheet): string[] {
+  const w = inLang(showcaseWords, lang);
   const shown = headlineTypes.flatMap((type) => [
     ...headlines[type].basis,
     ...yearTotals([facts], type, day).flatMap((one) => one.facts),
@@ -195,17 +199,18 @@ function blocksOf({ champion: { actor, facts, headlines, offices }, day, lang }:
     return `${shortened(name, 90)}${publisher}, ${w.readOn(formatPartialDate(one.consulted, lang))}.`;
   });
   const cited = [...new Set(citations)];
+  return [...cited.slice(0, sourcesMax), ...(cited.length > sourcesMax ? ['…'] : [])];
+}
+
+function blocksOf(sheet: Sheet): PdfBlock[] {
+  const w = inLang(showcaseWords, sheet.lang);
+  const rounds = roundRows(sheet);
   const isFilled = (_: string, column: number): boolean => rounds.some((row) => row[column]);
   const head = [w.date, w.stage, w.amount, w.investors].filter(isFilled);
   const rows = rounds.map((row) => row.filter(isFilled));
   return [
     ...(rows.length > 0 ? [{ kind: 'table', caption: w.rounds, head, rows } as const] : []),
-    {
-      kind: 'note',
-      text: [w.sources, ...cited.slice(0, sourcesMax), ...(cited.length > sourcesMax ? ['…'] : [])].join(
-        '\n',
-      ),
-    },
+    { kind: 'note', text: [w.sources, ...citationsOf(sheet)].join('\n') },
   ];
 }
 

@@ -1,6 +1,6 @@
 // What `brochure.typ` reads of a brochure's own blocks.
 
-import type { BrochureBlock, Picture, Profile, Story } from './brochure.ts';
+import type { BrochureBlock, CompanySheet, Picture, Profile, Story } from './brochure.ts';
 import { barLengths, type PdfBar } from './pdf-document.ts';
 import type { DrawnSlide } from './slide-shapes.ts';
 
@@ -46,11 +46,24 @@ export function profileData({ logo, ...texts }: Pick<Profile, 'logo'>, set: SetT
   return { ...(withTextsSet(texts, set) as object), logo: svg };
 }
 
-export function brochureData(block: Exclude<BrochureBlock, { kind: 'foreword' }>, set: SetText): object {
+export function brochureData(
+  block: Exclude<BrochureBlock, { kind: 'foreword' }> | CompanySheet,
+  set: SetText,
+): object {
   const settled = (value: object): object => withTextsSet(value, set) as object;
   switch (block.kind) {
     case 'profiles':
       return { kind: block.kind, items: block.items.map((one) => profileData(one, set)) };
+    case 'company': {
+      const charts = block.charts.map((one) => ({ ...one, bars: withLengths(one.bars) }));
+      const facts = block.facts.map(({ label, value }) => ({ label: set(label), value: set(value, 40) }));
+      return {
+        ...settled({ kind: block.kind, charts, figures: block.figures }),
+        facts,
+        profile: profileData(block.profile, set),
+        sources: set(block.sources, 120),
+      };
+    }
     case 'stories':
       return { kind: block.kind, items: block.items.map((one) => storyData(one, set)) };
     case 'contact':

@@ -51,6 +51,18 @@ export interface Profile {
   readonly lines?: readonly string[];
 }
 
+/** A company in a booklet, which is never split between two pages unless it is longer than one. */
+export interface CompanySheet {
+  readonly kind: 'company';
+  readonly profile: Profile;
+  /** In large type, beside its name. */
+  readonly figures: readonly PdfFact[];
+  readonly facts: readonly PdfFact[];
+  /** By year, from the earliest. */
+  readonly charts: readonly { readonly title: string; readonly bars: readonly PdfBar[] }[];
+  readonly sources: string;
+}
+
 /** A photograph, with its size in pixels. */
 export interface Picture {
   readonly jpeg: Buffer;

@@ -1,8 +1,8 @@
 // A PDF for buyers or the press. It may use the host's fonts, so nothing that must keep its bytes is drawn here.
 import { sha256 } from '../base/ids.ts';
 import { createCache } from '../cache/cache.ts';
-import type { Brochure } from './brochure.ts';
 import { handoutText, hasOtherScript, preferredFonts } from './handout-text.ts';
+import type { Leaflet } from './leaflet.ts';
 import { type Lettering, printPdf } from './pdf.ts';
 import type { PageHead, PdfDocument } from './pdf-document.ts';
 
@@ -11,7 +11,7 @@ const lettering: Lettering = {
   hostFonts: (text) => (hasOtherScript(text) ? preferredFonts(text) : undefined),
 };
 
-export async function renderHandout(document: PdfDocument | Brochure, head: PageHead): Promise<Uint8Array> {
+export async function renderHandout(document: PdfDocument | Leaflet, head: PageHead): Promise<Uint8Array> {
   return (await printPdf(document, head, lettering)).bytes;
 }
 

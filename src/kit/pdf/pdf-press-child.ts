@@ -33,14 +33,15 @@ export type Printed =
 
 // Only `pdf-press.ts` starts this file, as a process of its own.
 const brochureParts = readFileSync(new URL('./brochure-parts.typ', import.meta.url), 'utf8');
+const figureParts = readFileSync(new URL('./dossier-figures.typ', import.meta.url), 'utf8');
 const layouts = {
   photos: readFileSync(new URL('./photo-pages.typ', import.meta.url), 'utf8'),
   poster: readFileSync(new URL('./poster.typ', import.meta.url), 'utf8'),
   document: readFileSync(new URL('./pdf-document.typ', import.meta.url), 'utf8'),
-  brochure: brochureParts + readFileSync(new URL('./brochure.typ', import.meta.url), 'utf8'),
+  brochure: brochureParts + figureParts + readFileSync(new URL('./brochure.typ', import.meta.url), 'utf8'),
   dossier:
     brochureParts +
-    readFileSync(new URL('./dossier-figures.typ', import.meta.url), 'utf8') +
+    figureParts +
     readFileSync(new URL('./dossier.typ', import.meta.url), 'utf8') +
     readFileSync(new URL('./appendices.typ', import.meta.url), 'utf8'),
   slides: brochureParts + readFileSync(new URL('./slides.typ', import.meta.url), 'utf8'),

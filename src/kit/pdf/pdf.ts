@@ -2,11 +2,12 @@ import { renderSVG } from 'uqr';
 import type { Said } from '../base/i18n.ts';
 import { type MarkdownNode, markdownTree } from '../formats/markdown-tree.ts';
 import { appendedFiles, appendicesData } from './appendices-data.ts';
-import { type Brochure, type BrochureBlock, isBrochure } from './brochure.ts';
+import { type Brochure, type BrochureBlock, type CompanySheet, isBrochure } from './brochure.ts';
 import { brochureData, pictureData, slideData } from './brochure-data.ts';
 import { documentColours } from './document-colours.ts';
 import { type Dossier, type DossierBlock, isDossier, pictureFiles } from './dossier.ts';
 import { contentBlock, drawnData, linkedPicture, pictureRowData, writtenTableData } from './dossier-data.ts';
+import type { Leaflet } from './leaflet.ts';
 import {
   barLengths,
   columnWeight,
@@ -28,7 +29,7 @@ import { laidOut } from './rich-text-blocks.ts';
  * holds about 80 signs, a cell its share of them.
  */
 export function pageData(
-  document: PdfDocument | Brochure | Dossier,
+  document: PdfDocument | Leaflet | Dossier,
   head: PageHead,
   settle: (text: string) => string,
 ): object {
@@ -141,7 +142,7 @@ function letterheadData({ logo, name, above, address, contact, footer }: Letterh
 }
 
 function blocksData(
-  blocks: readonly (DossierBlock | BrochureBlock)[],
+  blocks: readonly (DossierBlock | BrochureBlock | CompanySheet)[],
   set: SetText,
   levelAbove = 0,
 ): object[] {
@@ -327,7 +328,7 @@ export interface Lettering {
 
 /** Also answers what was done to each text. */
 export async function printPdf(
-  document: PdfDocument | Brochure | Dossier,
+  document: PdfDocument | Leaflet | Dossier,
   head: PageHead,
   lettering: Lettering,
 ): Promise<{
@@ -375,7 +376,7 @@ export async function printPdf(
 }
 
 /** Issued before 0.9, when the compiler preferred the host's copies of Totem's fonts. With them, it has the bytes that were given out. */
-function isEarlier(document: PdfDocument | Brochure | Dossier, head: PageHead): boolean {
+function isEarlier(document: PdfDocument | Leaflet | Dossier, head: PageHead): boolean {
   return head === 'legacy' || ('issuedBefore09' in document && document.issuedBefore09 === true);
 }
 

@@ -141,7 +141,9 @@ export const missionWords = {
 export const pressWords = {
   title: { fr: 'Dossier de presse', en: 'Press kit' },
   recentMission: { fr: 'Dernière mission à l’étranger', en: 'Latest mission abroad' },
-  territory: { fr: 'Le territoire et ses organisations', en: 'The territory and its organisations' },
+  findings: { fr: 'Ce qui distingue le territoire', en: 'What sets the territory apart' },
+  notes: { fr: 'Notes et sources', en: 'Notes and sources' },
+  online: { fr: 'Ce dossier en ligne', en: 'This kit online' },
   network: { fr: 'Le réseau et ses entreprises', en: 'The network and its companies' },
   networkFigures: { fr: 'Le réseau en chiffres', en: 'The network in figures' },
   networkChosen: {
@@ -191,8 +193,8 @@ export const pressWords = {
   },
   champions: { fr: 'Champions', en: 'Champions' },
   championsChosen: {
-    fr: 'Des champions du dernier palmarès, par ordre alphabétique, puis les organisations qui ont le plus de liens dans l’annuaire.',
-    en: 'Champions of the latest cohort in alphabetical order, then the organisations with the most connections in the directory.',
+    fr: 'Les champions du dernier palmarès, dans l’ordre des fonds levés, puis les organisations qui ont le plus de liens dans l’annuaire.',
+    en: 'Champions of the latest cohort in order of funds raised, then the organisations with the most connections in the directory.',
   },
   usualIntro: {
     fr: (name: string, count: number) => `${name} recense ${counted(count, 'fr', 'entreprise')} en activité.`,
@@ -207,9 +209,9 @@ export const pressWords = {
   present: { fr: 'Inclure ces entreprises', en: 'Include these companies' },
   ofCohort: {
     fr: (shown: number, all: number, owner: string, day: string) =>
-      `Entreprises présentées : ${shown} sur les ${all} de ce palmarès, établi par ${owner} au ${day}. L’ordre est alphabétique.`,
+      `Entreprises présentées : ${shown} sur les ${all} de ce palmarès, établi par ${owner} au ${day}. Elles sont dans l’ordre des fonds levés.`,
     en: (shown: number, all: number, owner: string, day: string) =>
-      `Showing ${shown} of the ${all} companies in this cohort, in alphabetical order. The cohort was selected by ${owner} as of ${day}.`,
+      `Showing ${shown} of the ${all} companies in this cohort, in order of funds raised. The cohort was selected by ${owner} as of ${day}.`,
   },
   cohortCall: { fr: 'Lauréats de l’appel', en: 'Winners of the call' },
   cohortRules: { fr: 'Méthode de sélection', en: 'Selection method' },

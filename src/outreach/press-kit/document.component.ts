@@ -1,20 +1,14 @@
 import { cohortPath } from '#champions/public.ts';
-import { inLang, type Lang, untranslated } from '#kit/base/i18n.ts';
+import { inLang, untranslated } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { worded } from '#kit/http/objection.ts';
 import type { LabelMention, Visit } from '#kit/http/visit.ts';
-import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
+import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
 import type { LargeFigure } from '#register/parts.tsx';
-import { lowerBoundWords } from '#register/public.ts';
-import { missionPath } from '../core/access.rules.ts';
 import { type Mission, organiserName } from '../core/model.rules.ts';
 import { whereAndWhen } from '../core/trip.messages.ts';
 import { delegationWords } from '../missions/delegation.messages.ts';
 import { funderLines } from '../missions/funded.component.tsx';
-import { resultFigures } from '../missions/result-figures.component.ts';
-import { pressSettingsWords } from '../press/messages.ts';
-import type { PressSettings } from '../press/queries.ts';
 import { all, facts, heading, said, withFallback } from './blocks.component.ts';
 import { territoryBlocks } from './figures.component.ts';
 import type { NetworkPress } from './network.component.ts';
@@ -68,19 +62,6 @@ export function introductionBlocks(kit: PressKit): PdfBlock[] {
   ];
 }
 
-function contactBlocks({ name, email, phone }: PressSettings, lang: Lang): PdfBlock[] {
-  const w = inLang(pressSettingsWords, lang);
-  if (!email) return [];
-  return [
-    heading(1, w.contact),
-    facts([
-      [w.name, name],
-      [w.email, email],
-      [w.phone, phone],
-    ]),
-  ];
-}
-
 export function companiesTitle({ visit: { lang }, known: { mission, cohort } }: PressKit): string {
   return (mission ? all.delegation : cohort ? all.companies : all.portraits)[lang];
 }
@@ -117,51 +98,4 @@ export function sourceBlocks(kit: PressKit): PdfBlock[] {
     : territoryBlocks(known, civilDay(visit.ctx.now()), visit.lang, territoryName);
   if (portraits.length === 0 && !known.cohort) return figures;
   return [heading(1, companiesTitle(kit)), ...choiceBlocks(kit), ...portraits, ...figures];
-}
-
-function resultBlocks({ lang, site, href }: Visit, mission: Mission): PdfBlock[] {
-  const url = site.publicUrl + href(missionPath(mission));
-  return [
-    { kind: 'figures', items: resultFigures(mission.results, lang, url) },
-    facts([[all.source[lang], url]]),
-  ];
-}
-
-function recentBlocks({ visit, recent }: PressKit): PdfBlock[] {
-  const { lang } = visit;
-  if (!recent) return [];
-  return [
-    heading(1, all.recentMission[lang]),
-    ...said(`${recent.name[lang]} · ${whereAndWhen(recent, lang)}`),
-    ...resultBlocks(visit, recent),
-  ];
-}
-
-export function pressDocument(kit: PressKit): PdfDocument {
-  const { visit, known, network } = kit;
-  const { lang } = visit;
-  const at = visit.ctx.now();
-  const subtitle = known.cohort?.title ?? (network.figures ? all.network : all.territory);
-  const items = kit.figures.map((one) => ({
-    ...one,
-    value: one.isMinimum ? `${lowerBoundWords.atLeast[lang]} ${one.value}` : one.value,
-  }));
-  return {
-    standard: 'ua-1',
-    lang,
-    at: new Date(`${civilDay(at)}T00:00:00Z`),
-    colour: visit.site.identity.colour,
-    title: all.title[lang],
-    subtitle: subtitle[lang],
-    subtitleLang: untranslated(subtitle, lang),
-    meta: [],
-    footer: worded(all.drawn, { day: civilDay(at) }, lang),
-    blocks: [
-      ...introductionBlocks(kit),
-      { kind: 'figures', items: network.figures ? [] : items },
-      ...contactBlocks(known.settings, lang),
-      ...recentBlocks(kit),
-      ...sourceBlocks(kit),
-    ],
-  };
 }

@@ -22,7 +22,7 @@ function factLines(block: PdfBlock, colon: string): readonly string[] {
 }
 
 /** One note for each heading of the page's sources: its facts, and beside them its sentences. */
-function sourceNotes(kit: PressKit, firstNumber: number): NoteGroup[] {
+export function sourceNotes(kit: PressKit, firstNumber: number): NoteGroup[] {
   const colon = colons[kit.visit.lang];
   const parts: { label: string; blocks: PdfBlock[] }[] = [];
   for (const block of sourceBlocks(kit)) {
@@ -52,7 +52,7 @@ function territoryStories(kit: PressKit): Story[] {
   );
 }
 
-function withPressContact(
+export function withPressContact(
   { visit, known }: PressKit,
   block: Extract<BrochureBlock, { kind: 'contact' }>,
 ): BrochureBlock {

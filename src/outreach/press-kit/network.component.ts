@@ -15,7 +15,7 @@ import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
 import { domains, headlineOf, headlineText, headlineTypes, summaryIn } from '#register/public.ts';
 import { words } from '../core/messages.ts';
 import { pressWords } from '../missions/messages.ts';
-import { type CohortChoice, pickedMembers, portraitsMax } from './queries.ts';
+import { type CohortChoice, portraitsMax } from './queries.ts';
 
 export interface NetworkPress {
   /** Null in a territory's press kit. */
@@ -34,7 +34,7 @@ export async function readNetworkPress(
 ): Promise<NetworkPress> {
   const figures = isNational && network ? await network.pressFigures(ctx, lang) : null;
   if (choice) {
-    const ids = pickedMembers(choice).flatMap((one) => (one.elsewhere ? one.actorId : []));
+    const ids = choice.members.flatMap((one) => (one.elsewhere ? one.actorId : []));
     return { figures, companies: [...(await networkCompanies(ctx, ids)).values()] };
   }
   if (!figures || !network || isMission) return { figures, companies: [] };

@@ -18,7 +18,7 @@ import { renderHandout } from '#kit/pdf/handout.ts';
 import { Fold } from '#kit/ui/fold.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { ownSites, programmeLetterhead } from '#people/public.ts';
-import { headlineFigures, LargeFigures } from '#register/parts.tsx';
+import { FindingNotes, headlineFigures, LargeFigures, RoundsDownloads } from '#register/parts.tsx';
 import { brochureLetterhead } from '#register/public.ts';
 import { missionPath, outreachPermissions, pressPath, runsMission } from '../core/access.rules.ts';
 import { missionCrumbs } from '../core/display.component.tsx';
@@ -35,15 +35,15 @@ import {
   delegationName,
   introductionBlocks,
   type PressKit,
-  pressDocument,
   sourceBlocks,
   territoryIntroduction,
 } from './document.component.ts';
 import { missionPressDocument } from './mission-document.page.ts';
 import { readNetworkPress, withEveryMember } from './network.component.ts';
 import { CohortPicker } from './picker.component.tsx';
-import { readPressFacts, recentMission } from './queries.ts';
-import { PressCompanies, PressContact, RecentMission } from './summary.component.tsx';
+import { cohortChoice, readPressFacts, recentMission } from './queries.ts';
+import { PressCompanies, PressContact, PressFindings, RecentMission } from './summary.component.tsx';
+import { pressDocument } from './territory-document.page.ts';
 
 async function load(visit: Visit) {
   const { slug } = visit.params;
@@ -60,7 +60,7 @@ async function load(visit: Visit) {
     : (territories.find((one) => one.id === (own?.id ?? mission?.owner?.id ?? cohort?.owner.id)) ??
       territories.find((one) => one.main));
   const scoped = { ...visit.ctx, ...(territory && { territory }) };
-  const choice = cohort && { cohort, picked };
+  const choice = cohort && (await cohortChoice(visit.ctx, cohort, picked));
   const facts = await readPressFacts(scoped, mission, choice);
   const isNational = !asked && !own && !mission?.owner && cohort?.owner.kind !== 'territory';
   const network = await readNetworkPress(visit, { isNational, isMission: mission !== null, choice });
@@ -94,6 +94,8 @@ async function load(visit: Visit) {
     mission,
     facts,
     territory,
+    scoped,
+    href,
     issuerId: mission
       ? (mission.owner?.id ?? mission.holderId ?? undefined)
       : (cohort?.owner.id ?? presented?.id),
@@ -136,7 +138,7 @@ async function teamChecks(visit: Visit, mission: Mission): Promise<VNode | null>
 
 export const showPressKit: Screen = async (visit) => {
   const { lang } = visit;
-  const { mission, kit, query, others, cohorts, facts, territory, shown } = await load(visit);
+  const { mission, kit, query, others, cohorts, facts, territory, shown, href } = await load(visit);
   const mayEdit = territory && mayWithAny(visit.viewer, outreachPermissions, 'press.edit', territory.id);
   const w = inLang(all, lang);
   const subject = mission ? delegationName(kit, mission) : facts.cohort?.title[lang];
@@ -165,9 +167,16 @@ export const showPressKit: Screen = async (visit) => {
         <MethodLink visit={visit} section={methodSectionOf(kit)} />
         <PressContact kit={kit} />
         <Downloads visit={visit} query={query} />
+        {facts.roundsYear && !kit.network.figures && (
+          <RoundsDownloads visit={{ lang, href }} year={facts.roundsYear} />
+        )}
+        <PressFindings kit={kit} />
         <RecentMission kit={kit} />
         <PressCompanies kit={kit} />
         {mission && <DocumentBlocks blocks={territoryIntroduction(kit)} />}
+        {facts.findings.length > 0 && !kit.network.figures && (
+          <FindingNotes findings={facts.findings} lang={lang} />
+        )}
         <Fold title={<h2>{w.sources}</h2>}>
           <p>{worded(all.drawn, { day: civilDay(visit.ctx.now()) }, lang)}</p>
           <div class="prose">
@@ -193,8 +202,8 @@ export const showPressKit: Screen = async (visit) => {
 };
 
 export const showPressKitPdf: Screen = async (visit) => {
-  const { kit, issuerId, mission } = await load(visit);
-  const document = mission ? await missionPressDocument(kit, mission) : pressDocument(kit);
+  const { kit, issuerId, mission, scoped } = await load(visit);
+  const document = mission ? await missionPressDocument(kit, mission) : await pressDocument(kit, scoped);
   const letterhead = await (issuerId ? brochureLetterhead(visit, issuerId) : programmeLetterhead(visit.ctx));
   return download(
     await renderHandout(document, letterhead),

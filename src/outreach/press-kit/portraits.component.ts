@@ -11,10 +11,10 @@ import { all, facts, heading, readIn, said, standText, withFallback } from './bl
 import { type NetworkPress, networkPortrait } from './network.component.ts';
 import type { PressFacts } from './queries.ts';
 
-/** A cohort's companies are in its own order, wherever they are listed. */
+/** A cohort's companies are by rank, wherever they are listed. */
 export function everyPortrait(
   visit: Visit,
-  { mission, cohort, portraits }: PressFacts,
+  { mission, cohort, members, portraits }: PressFacts,
   { companies }: NetworkPress,
 ): PdfBlock[] {
   const here = cohort || companies.length === 0 ? portraits : [];
@@ -24,7 +24,7 @@ export function everyPortrait(
   ]);
   const withoutProfile = mission ? delegatesOf(mission).filter((one) => !one.actor) : [];
   return [
-    ...(cohort ? cohort.members.flatMap((one) => bySlug.get(one.slug) ?? []) : [...bySlug.values()].flat()),
+    ...(cohort ? members.flatMap((one) => bySlug.get(one.slug) ?? []) : [...bySlug.values()].flat()),
     ...withoutProfile.flatMap(({ key, name, siren }) => [
       heading(2, name),
       ...said(standText(mission, { key, siren }, visit.lang)),

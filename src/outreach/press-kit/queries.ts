@@ -1,13 +1,15 @@
-import { type CohortWithMembers, findCohort, listCohorts } from '#champions/public.ts';
-import { hasArea } from '#kit/context/areas.ts';
+import { type CohortWithMembers, readShowcase } from '#champions/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { readRanking } from '#register/parts.tsx';
 import {
   type Actor,
   actorLogos,
   findActor,
+  hasPublicRounds,
   headlineOf,
+  keptFindings,
   keyTotals,
   listActors,
   listedActors,
@@ -30,36 +32,56 @@ export type PressFacts = Awaited<ReturnType<typeof readPressFacts>>;
 export const portraitsMax = 8;
 export const cohortPortraitsMax = 40;
 
-/** A published cohort, and the slugs picked in it; none picked means all. */
+/** A published cohort, and the members that the kit presents. */
 export interface CohortChoice {
   readonly cohort: CohortWithMembers;
-  readonly picked: readonly string[];
+  /** By rank, and no more than a kit presents. */
+  readonly members: CohortWithMembers['members'];
 }
 
-export function pickedMembers({ cohort, picked }: CohortChoice): CohortWithMembers['members'] {
-  const members = cohort.members.filter((one) => picked.length === 0 || picked.includes(one.slug));
-  return members.slice(0, cohortPortraitsMax);
+/** None picked means all. They rank by public funds raised, then by headcount. */
+export async function cohortChoice(
+  ctx: Ctx,
+  cohort: CohortWithMembers,
+  picked: readonly string[],
+): Promise<CohortChoice> {
+  const { champions } = await readShowcase(ctx, cohort, civilDay(ctx.now()));
+  const figures = new Map(champions.map((one) => [one.actor.slug, one.headlines]));
+  const size = (slug: string, type: 'round' | 'headcount'): number =>
+    Number(figures.get(slug)?.[type].quantity ?? -1);
+  const members = cohort.members
+    .filter((one) => picked.length === 0 || picked.includes(one.slug))
+    .sort(
+      (a, b) =>
+        size(b.slug, 'round') - size(a.slug, 'round') ||
+        size(b.slug, 'headcount') - size(a.slug, 'headcount'),
+    );
+  return { cohort, members: members.slice(0, cohortPortraitsMax) };
 }
 
 async function pickedActors(ctx: Ctx, choice: CohortChoice): Promise<Actor[]> {
   const actors: Actor[] = [];
-  for (const { slug } of pickedMembers(choice).filter((one) => !one.elsewhere)) {
+  for (const { slug } of choice.members.filter((one) => !one.elsewhere)) {
     const profile = await findActor(ctx, slug);
     if (profile) actors.push(profile.actor);
   }
   return actors;
 }
 
-/** The first active members of the territory's latest cohort. */
+/** The active members of the territory's latest cohort, by rank. */
 async function latestChampions(ctx: Ctx): Promise<Actor[]> {
-  const cohorts = hasArea(ctx, 'champions') ? await listCohorts(ctx) : [];
-  const latest = cohorts.find((one) => one.owner.id === ctx.territory?.id);
-  const members = (latest && (await findCohort(ctx, latest.slug)))?.members ?? [];
-  const actors = await listedActors(
-    ctx,
-    members.map((one) => one.slug),
-  );
-  return actors.filter((one) => one.activeUntil === null).slice(0, portraitsMax);
+  const { hasChampions, companies } = await readRanking(ctx);
+  const slugs = hasChampions ? companies.slice(0, cohortPortraitsMax) : [];
+  const actors = await listedActors(ctx, slugs);
+  return slugs.flatMap((slug) => actors.find((one) => one.slug === slug) ?? []);
+}
+
+/** The latest of the last three years in which the territory has a public round. */
+async function latestRoundsYear(ctx: Ctx): Promise<number | null> {
+  const thisYear = Number(civilDay(ctx.now()).slice(0, 4));
+  for (const year of [thisYear, thisYear - 1, thisYear - 2])
+    if (await hasPublicRounds(ctx, year)) return year;
+  return null;
 }
 
 /** The territory as it is now: its counts, its totals, and the actors to present. */
@@ -89,6 +111,9 @@ export async function readPressFacts(ctx: Ctx, mission: Mission | null, choice: 
   return {
     mission,
     cohort: choice?.cohort ?? null,
+    members: choice?.members ?? [],
+    findings: mission || choice ? [] : await keptFindings(ctx),
+    roundsYear: mission || choice ? null : await latestRoundsYear(ctx),
     counts,
     kindCounts: (await localTerms(ctx)).kind,
     measured: await measureTerritory(ctx, civilDay(ctx.now())),

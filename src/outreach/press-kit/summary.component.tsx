@@ -1,49 +1,14 @@
 import type { VNode } from 'preact';
 import { inLang, untranslated } from '#kit/base/i18n.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
-import { Logo } from '#register/parts.tsx';
-import { logoPath, summaryIn } from '#register/public.ts';
+import { FindingCard, Logo } from '#register/parts.tsx';
+import { logoPath } from '#register/public.ts';
 import { missionPath } from '../core/access.rules.ts';
-import { sectorAndTown } from '../core/display.component.tsx';
-import { delegatesOf } from '../core/model.rules.ts';
 import { whereAndWhen } from '../core/trip.messages.ts';
 import { pressSettingsWords } from '../press/messages.ts';
-import { all, standText } from './blocks.component.ts';
+import { all } from './blocks.component.ts';
 import { companiesTitle, type PressKit } from './document.component.ts';
-
-interface Featured {
-  readonly name: string;
-  readonly path?: string;
-  readonly detail?: string | null;
-  readonly pitch?: ReturnType<typeof summaryIn>;
-  readonly logo?: { readonly sha256: string } | undefined;
-}
-
-function featuredIn({ visit: { lang }, known, network }: PressKit): Featured[] {
-  const { mission, cohort, champions, portraits, logos } = known;
-  const local = champions.length > 0 ? champions : portraits.map((one) => one.actor);
-  return [
-    ...(cohort || network.companies.length === 0 ? local : []).map((actor) => ({
-      name: actor.name,
-      path: `/acteurs/${actor.slug}`,
-      detail: [sectorAndTown(actor, lang), standText(mission, { key: actor.slug, siren: actor.siren }, lang)]
-        .filter(Boolean)
-        .join(' · '),
-      pitch: summaryIn(actor, lang),
-      logo: logos.get(actor.slug),
-    })),
-    ...network.companies.map(({ name, url, commune, pitch }) => ({
-      name,
-      path: url,
-      detail: commune,
-      pitch: pitch ? summaryIn({ summary: pitch }, lang) : null,
-    })),
-    ...(mission ? delegatesOf(mission).filter((one) => !one.actor) : []).map((one) => ({
-      name: one.name,
-      detail: standText(mission, one, lang),
-    })),
-  ];
-}
+import { featuredIn } from './featured.component.ts';
 
 export function PressCompanies({ kit }: { kit: PressKit }): VNode | null {
   const { lang, href } = kit.visit;
@@ -80,6 +45,20 @@ export function PressCompanies({ kit }: { kit: PressKit }): VNode | null {
           </li>
         ))}
       </ul>
+    </section>
+  );
+}
+
+export function PressFindings({ kit: { visit, known, network } }: { kit: PressKit }): VNode | null {
+  if (network.figures || known.findings.length === 0) return null;
+  return (
+    <section aria-labelledby="constats">
+      <h2 id="constats">{all.findings[visit.lang]}</h2>
+      <div class="columns">
+        {known.findings.map((one, rank) => (
+          <FindingCard key={one.key} finding={one} noteNumber={rank + 1} lang={visit.lang} />
+        ))}
+      </div>
     </section>
   );
 }

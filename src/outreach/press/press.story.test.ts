@@ -1,9 +1,14 @@
 import assert from 'node:assert/strict';
+import { fundingWords } from '#register/dashboards/funding.messages.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
+import { criteriaFields, publishCohort, writeRules } from '../../../test/harness/champions-steps.ts';
+import { addFact, importFacts } from '../../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
+import { pdfText } from '../../../test/harness/pdf-text.ts';
 import { PdfText, readPdf } from '../../../test/harness/read-pdf.ts';
 import { storedRow } from '../../../test/harness/stored.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
+import { filled } from '../../../test/harness/wording.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { pressSettingsWords as w } from './messages.ts';
 
@@ -49,5 +54,35 @@ onPeople(
     await saveForm(lead, form, { email: 'Presse@Société.example' });
     await storedRow(world, 'outreach.press_contact', { email: 'presse@société.example' });
     assert.ok(!(await saveForm(lead, form, { name: '', email: '' })).text.includes(w.contact.fr));
+  },
+);
+
+onPeople(
+  'the press kit opens on its first champion, and offers the year’s rounds with their charts',
+  async (world) => {
+    const [lead, visitor] = [await world.enter('mandate/territory-lead'), world.visitor()];
+    const names = ['Alba', 'Brume', 'Cime', 'Dune', 'Écrin', 'Faille', 'Givre', 'Houle', 'Zénith'];
+    const lines = (cell: string): string => names.map((name) => `${name};${cell}\n`).join('');
+    await confirmImport(lead, await judgeList(lead, `Nom;Type\n${lines('PME')}`));
+    await importFacts(lead, `Nom;Effectif 2025\n${lines('20')}`);
+    await addFact(lead, 'zenith', 'round', { date: '05/2026', value: '9000000' });
+    await addFact(lead, 'dune', 'round', { date: '2026', value: '1000000' });
+    await addFact(lead, 'cime', 'round', { date: '2026', value: '77000000', confidential: 'yes' });
+    await publishCohort(lead, await writeRules(lead, 'Promotion', criteriaFields('headcount >= 10')));
+
+    const kit = await visitor.get('/territoire/presse');
+    for (const page of [kit, await visitor.follow(kit, 'Promotion')]) {
+      const shown = page.root.querySelectorAll('.champion h3').map((one) => one.text);
+      assert.deepEqual([shown.length, ...shown.slice(0, 2)], [9, 'Zénith', 'Dune']);
+    }
+    const csv = await lead.get(kit.link(fundingWords.csv));
+    assert.deepEqual(csv.body.match(/^\p{L}+,\d+/gmu), ['Zénith,9000000', 'Dune,1000000']);
+    assert.equal((await visitor.get('/acteurs/tableau/levees.pdf?annee=2020')).status, 404);
+    const rounds = pdfText(await lead.download(kit.link(filled(fundingWords.pdf, 2026))));
+    assert.match(rounds, /10\sM€ levés par 2 entreprises.*Zénith fait plus du tiers.*T2.*Hors 1\sM€/s);
+    assert.match(
+      pdfText(await visitor.download('/territoire/presse.pdf')),
+      /9 champions.*Zénith.*9\sM€.*Dune.*Houle/s,
+    );
   },
 );

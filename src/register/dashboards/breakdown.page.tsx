@@ -30,7 +30,7 @@ import { countedWords } from './counted.messages.ts';
 import { type AskedTotal, figureLines } from './counted-lines.rules.ts';
 import { type Board, readBoard, totalOf } from './dashboard.queries.ts';
 import { FundingTables } from './funding.component.tsx';
-import { yearFunding } from './funding.queries.ts';
+import { hasPublicRounds, yearFunding } from './funding.queries.ts';
 import { behindWords, dashboardWords } from './messages.ts';
 import {
   actorsBehind,
@@ -105,7 +105,13 @@ async function drawFigures(visit: Visit, board: Board, indicator: TypedIndicator
           <p>{w.rounded(formatShortAmount(BigInt(total.sum), lang))}</p>
         )}
         {latest?.sum && <p>{ageDetail(latest, lang)}</p>}
-        {funding && <FundingTables visit={visit} funding={funding} />}
+        {funding && (
+          <FundingTables
+            visit={visit}
+            funding={funding}
+            hasDownloads={await hasPublicRounds(visit.ctx, total.year)}
+          />
+        )}
         {told.length === 0 ? (
           <p>{w.nothing}</p>
         ) : (

@@ -44,7 +44,7 @@ import {
 import { behindAddress } from './drawing.component.tsx';
 import { DashboardForm } from './form.component.tsx';
 import { FundingTables } from './funding.component.tsx';
-import { yearFunding } from './funding.queries.ts';
+import { hasPublicRounds, yearFunding } from './funding.queries.ts';
 import { leadingLines } from './leading.queries.ts';
 import { dashboardWords } from './messages.ts';
 import { observatorySection } from './observatory/section.component.tsx';
@@ -258,7 +258,14 @@ async function fundingSection(visit: Visit, board: Board): Promise<VNode | null>
   const year = fundsYear(board);
   const funding = await yearFunding(visit.ctx, board.filters, year);
   if (funding.largest.length === 0) return null;
-  return <FundingTables visit={visit} funding={funding} detailsPath={behindAddress(board, code, year)} />;
+  return (
+    <FundingTables
+      visit={visit}
+      funding={funding}
+      hasDownloads={await hasPublicRounds(visit.ctx, year)}
+      detailsPath={behindAddress(board, code, year)}
+    />
+  );
 }
 
 async function timelineSection(visit: Visit, { filters }: Board): Promise<VNode | null> {

@@ -6,17 +6,39 @@ import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { factKinds } from '../figure-data/fact.rules.ts';
 import { fundingWords } from './funding.messages.ts';
-import type { NamedRound, StageFunds, YearFunding } from './funding.rules.ts';
+import { type NamedRound, roundsPath, type StageFunds, type YearFunding } from './funding.rules.ts';
 
 interface Props {
   readonly visit: Visit;
   readonly funding: YearFunding;
   /** The page of the year's total, if it is another. */
   readonly detailsPath?: string;
+  readonly hasDownloads: boolean;
+}
+
+/** The year must have a public round of the territory. */
+export function RoundsDownloads({
+  visit,
+  year,
+}: {
+  readonly visit: Pick<Visit, 'lang' | 'href'>;
+  readonly year: number;
+}): VNode {
+  const w = inLang(fundingWords, visit.lang);
+  const link = (format: string, label: string): VNode => (
+    <a href={visit.href(`${roundsPath}.${format}?annee=${year}`)} data-turbo="false">
+      {label}
+    </a>
+  );
+  return (
+    <p class="row no-print">
+      {link('pdf', w.pdf(year))} {link('csv', w.csv)}
+    </p>
+  );
 }
 
 /** A year's largest rounds, each leading to its source, and its funds by stage. */
-export function FundingTables({ visit, funding, detailsPath }: Props): VNode | null {
+export function FundingTables({ visit, funding, detailsPath, hasDownloads }: Props): VNode | null {
   const { lang } = visit;
   const w = inLang(fundingWords, lang);
   const { year, largest, byStage } = funding;
@@ -61,6 +83,7 @@ export function FundingTables({ visit, funding, detailsPath }: Props): VNode | n
           />
         )}
       </div>
+      {hasDownloads && <RoundsDownloads visit={visit} year={year} />}
       {detailsPath && (
         <p>
           <a href={visit.href(detailsPath)}>{w.details}</a>

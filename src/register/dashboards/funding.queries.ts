@@ -4,6 +4,7 @@ import { isPartlyWithin, isWithin, type Period } from '#kit/dates/period.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
 import { byName, type ListedRow } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
+import { publicReader } from '../core/visibility.queries.ts';
 import { type FactsByType, roundKinds } from '../figure-data/fact.rules.ts';
 import { type Stage, stages } from '../figure-data/stage.rules.ts';
 import { slugsBasedHere } from '../figures/measure.queries.ts';
@@ -34,6 +35,11 @@ async function companiesFundedIn(ctx: Reader, filters: ActorFilters, year: numbe
   return (funded.size === 0 ? [] : rows)
     .filter(({ rank, slug }) => funded.has(rank) && (based?.has(slug) ?? true))
     .map(({ slug, name, rank }) => ({ slug, name, rounds: facts.get(rank)?.round ?? [] }));
+}
+
+/** Whether the public finds a round of the territory in this year. */
+export async function hasPublicRounds(ctx: Reader, year: number): Promise<boolean> {
+  return (await yearFunding(publicReader(ctx), localActors, year)).largest.length > 0;
 }
 
 export interface PeriodRounds {

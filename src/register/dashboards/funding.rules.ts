@@ -54,3 +54,6 @@ export function fundingOf(all: readonly NamedRound[]): Omit<YearFunding, 'year'>
   const largest = all.filter(({ fact }) => !isYearTotal(fact)).slice(0, roundsNamed);
   return { largest, byStage: byStage.some((one) => one.name !== noStage) ? byStage : [] };
 }
+
+/** Followed by `.pdf` or `.csv`, and the year as `annee`. */
+export const roundsPath = '/acteurs/tableau/levees';

@@ -114,14 +114,12 @@ story(
       withCompanies(`/en${shortlistPath}`, ['minalogic', 'lumivane-fictive']),
     );
     const pdf = await (await visitor.raw(`${shortlist.link(w.booklet)}&company=kalray`)).bytes();
-    assert.equal(
-      Buffer.from(pdf)
-        .toString('latin1')
-        .match(/\/Type\s*\/Page\b/g).length,
-      3,
-    );
+    const pages = Buffer.from(pdf)
+      .toString('latin1')
+      .match(/\/Type\s*\/Page\b/g);
+    assert.ok(pages.length <= 2, 'companies share their pages');
     const text = pdfText(pdf);
-    assert.match(text, /Minalogic.*Lumivane.*Minalogic.*Sources.*Lumivane.*Sources/);
+    assert.match(text, /Minalogic.*Sources.*Lumivane.*Sources/);
     for (const part of [needLabels.investors.en, '#strong[Series C]', showcaseWords.rounds.en])
       assert.ok(text.includes(part), part);
     assert.doesNotMatch(text, /kalray|zqsecret|917/i);

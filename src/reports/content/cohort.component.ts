@@ -21,12 +21,17 @@ function summaryOf({ summary: { fr, en } }: Actor): Said<string | null> {
 }
 
 /** A member that left the directory keeps its name alone. */
-function championOf({ slug, name }: CohortMember, isNew: boolean, { profiles, logos }: YearData): Champion {
+function championOf(
+  { slug, name }: CohortMember,
+  isNew: boolean,
+  { profiles, logos, ranked }: YearData,
+): Champion {
   const actor = profiles.get(slug);
   const [sector] = actor ? sectorsOf(actor) : [];
   return {
     name,
     isNew,
+    rank: ranked.includes(slug) ? ranked.indexOf(slug) : ranked.length,
     logo: logos.get(slug)?.sha256 ?? null,
     detail: both((lang) => [sector?.name[lang], actor?.commune].filter(Boolean).join(' · ')),
     summary: actor ? summaryOf(actor) : { fr: null, en: null },

@@ -12,6 +12,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { isWithin, type Period, wholeYear } from '#kit/dates/period.ts';
 import { type TerritoryCommitment, territoryCommitments } from '#label/public.ts';
 import { type HeldMission, missionsHeld } from '#outreach/public.ts';
+import { readRanking } from '#register/parts.tsx';
 import {
   type Actor,
   acceptedIntroductions,
@@ -55,6 +56,8 @@ export interface YearData {
   readonly earlierCohort: CohortWithMembers | null;
   /** Of the cohort's members that the public directory lists, by slug. */
   readonly profiles: ReadonlyMap<string, Actor>;
+  /** The slugs of the active organisations, the leading ones first. */
+  readonly ranked: readonly string[];
   readonly logos: ReadonlyMap<string, StoredLogo>;
   readonly goals: Awaited<ReturnType<typeof followGoals>>;
   readonly commitments: readonly TerritoryCommitment[];
@@ -131,6 +134,7 @@ async function readYear(
       ? { ...earlier, members: withoutTeamOnlyNames(await membersOf(ctx, earlier)) }
       : null,
     profiles: new Map((await listedActors(ctx, listed)).map((one) => [one.slug, one])),
+    ranked: isReported && cohort ? (await readRanking(ctx)).ranked.map((one) => one.slug) : [],
     logos: await actorLogos(ctx, listed),
     goals,
     commitments: await territoryCommitments(ctx, territoryId, until),

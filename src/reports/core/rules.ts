@@ -103,6 +103,8 @@ export interface Champion {
   readonly logo: string | null;
   /** It was not in the previous cohort. False in a first cohort. */
   readonly isNew: boolean;
+  /** Its place by public funds raised, then by headcount. Older editions have none. */
+  readonly rank?: number;
   /** Its sector and its town; blank if neither is known. */
   readonly detail: Said;
   readonly summary: Said<string | null>;

@@ -187,7 +187,9 @@ function briefBlocks(content: Content, items: readonly KeyFigure[], printing: Pr
     blocks.length > 0 ? [heading(title), ...blocks] : [];
   const [foreword, findings] = [section('introduction'), section('findings')?.entries ?? []];
   const text = openingOf(foreword?.text[lang] ?? '');
-  const names = championsOf(content).map((one) => one.name);
+  const names = championsOf(content)
+    .sort((a, b) => (a.rank ?? 0) - (b.rank ?? 0))
+    .map((one) => one.name);
   const listed = [...names.slice(0, briefChampions), ...(names.length > briefChampions ? ['…'] : [])];
   const statements = findings
     .slice(0, briefFindings)
