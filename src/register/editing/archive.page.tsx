@@ -2,9 +2,10 @@ import type { ComponentChildren } from 'preact';
 import { counted } from '#kit/base/grammar.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
-import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
-import { FormReader } from '#kit/forms/form-reader.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm, fieldScreens } from '#kit/fields/field-form.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { List } from '#kit/lists/list.ts';
@@ -20,8 +21,9 @@ import { editWords } from './messages.ts';
 import { type ArchivedActor, archivedActors } from './queries.ts';
 
 /** /acteurs/:slug/archiver */
-export const archiveForm: ActScreens = actScreens({
+export const archiveForm: ActScreens = fieldScreens({
   load: async ({ ctx, params: { slug = '' } }) => found((await profilesNow(ctx, [slug])).get(slug)),
+  fields: { reason: ask.long(editWords.reason, { hint: editWords.reasonHint, max: 500 }).or('') },
   page: ({ lang }, { slug, name, state }) => {
     const w = inLang(editWords, lang);
     return {
@@ -39,20 +41,15 @@ export const archiveForm: ActScreens = actScreens({
         </h2>
       ),
       closed: state === 'listed' ? null : w.notListed,
-      questions: [{ kind: 'long', name: 'reason', label: w.reason, hint: w.reasonHint, optional: true }],
     };
   },
-  act: async ({ ctx, viewer }, { slug }, { form }) => {
-    const reader = new FormReader(form);
-    const reason = reader.result(reader.has('reason') ? reader.text('reason', 500) : '');
-    return reason.ok ? setArchived(ctx, viewer, slug, reason.value) : reason;
-  },
+  act: ({ ctx, viewer }, { slug }, { values }) => setArchived(ctx, viewer, slug, values.reason),
   refusals: {},
   next: ({ changeId }) => withChange('/territoire/archives', changeId),
 });
 
 /** POST /acteurs/:slug/restaurer. The profile then shows the outcome. */
-export const restoration: DeclaredForm<{ readonly slug: string }> = declareForm({
+export const restoration: DeclaredForm<{ readonly slug: string }> = fieldForm({
   load: async ({ ctx, params: { slug = '' } }: Visit) => {
     found((await profilesNow(ctx, [slug])).get(slug));
     return { slug };

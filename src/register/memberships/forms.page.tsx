@@ -2,9 +2,8 @@ import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, fieldScreens, hiddenField } from '#kit/fields/field-form.ts';
-import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { byField, type DeclaredForm } from '#kit/forms/declare-form.tsx';
-import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { contactRefusals } from '../contacts/messages.ts';
 import { linkFaultWords } from '../links/messages.ts';
@@ -186,36 +185,31 @@ export const showReceipt: Screen = async (visit) => {
 };
 
 /** /territoire/adherents/affichage */
-export const displayForm: ActScreens = actScreens({
+export const displayForm: ActScreens = fieldScreens({
   load: async (visit) => {
     const [year, shown] = [askedYear(visit), await publicYear(visit.ctx)];
     const years = new Set([year, shown ?? year, ...(await membershipYears(visit.ctx))]);
     return { shown, years: [...years].sort((a, b) => b - a) };
   },
-  page: ({ lang }, { shown, years }) => {
-    const w = inLang(memberWords, lang);
-    const choices = years.map((year) => ({ value: String(year), label: `${w.title} ${year}` }));
-    return {
-      title: w.display,
-      lead: w.displayLead,
-      crumbs: [{ path: membersPath, label: w.title }],
-      questions: [
-        {
-          kind: 'radio',
-          name: 'year',
-          label: w.shown,
-          choices: [{ value: 'none', label: w.none }, ...choices],
-        },
-      ],
-      saved: { year: String(shown ?? 'none') },
-      button: w.save,
-    };
-  },
-  act: async ({ ctx }, { years }, { form, once }) => {
-    const read = new FormReader(form);
-    const year = read.result(read.choice('year', ['none', ...years.map(String)]));
-    return year.ok ? setPublicYear(ctx, Number(year.value) || null, once) : year;
-  },
+  fields: (_, { years }) => ({
+    year: ask.one(
+      memberWords.shown,
+      ['none' as const, ...years],
+      (year, lang) => ({
+        value: String(year),
+        label: year === 'none' ? memberWords.none[lang] : `${memberWords.title[lang]} ${year}`,
+      }),
+      { kind: 'radio' },
+    ),
+  }),
+  page: ({ lang }, { shown }) => ({
+    title: memberWords.display[lang],
+    lead: memberWords.displayLead[lang],
+    crumbs: [{ path: membersPath, label: memberWords.title[lang] }],
+    saved: { year: shown ?? ('none' as const) },
+    button: memberWords.save[lang],
+  }),
+  act: ({ ctx }, _, { values, once }) => setPublicYear(ctx, Number(values.year) || null, once),
   refusals,
   next: () => `${membersPath}?fait=enregistrement`,
 });

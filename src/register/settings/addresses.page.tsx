@@ -1,23 +1,29 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
-import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { textCeilings } from '#kit/forms/text-length.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { isMapOnline } from '../places/ground.queries.ts';
 import { locateActors } from './addresses.actions.ts';
-import { type GeocodedActor, lastGeocoded } from './addresses.queries.ts';
+import { lastGeocoded } from './addresses.queries.ts';
 import { addressLinesMax } from './addresses.rules.ts';
 import { addressRefusals, addressWords, mapSettingsWords } from './map.messages.ts';
 
 /** /territoire/carte/adresses: places actors at their street address. */
-export const addressesForm: ActScreens = actScreens<
-  { online: boolean; done: readonly GeocodedActor[] },
-  keyof typeof addressRefusals,
-  null
->({
+export const addressesForm: ActScreens = fieldScreens({
   load: async ({ ctx, site }) => ({
     online: site.onlineMaps !== undefined && (await isMapOnline(ctx)),
     done: await lastGeocoded(ctx, addressLinesMax),
+  }),
+  fields: ({ lang }) => ({
+    addresses: ask.long(addressWords.addresses, {
+      max: textCeilings.pasted,
+      lines: 10,
+      hint: addressWords.hint[lang](addressLinesMax),
+      isUntrimmed: true,
+    }),
   }),
   page: ({ lang, href }, { online, done }) => {
     const w = inLang(addressWords, lang);
@@ -37,24 +43,12 @@ export const addressesForm: ActScreens = actScreens<
           ]}
         />
       ),
-      questions: [
-        {
-          kind: 'long',
-          name: 'addresses',
-          lengthMax: textCeilings.pasted,
-          lines: 10,
-          label: w.addresses,
-          hint: w.hint(addressLinesMax),
-        },
-      ],
       button: w.button,
     };
   },
-  act: async ({ ctx, site }, { online }, { form }) => {
+  act: async ({ ctx, site }, { online }, { values }) => {
     if (!online || !site.onlineMaps) return refuse({ field: null, code: 'OFFLINE' });
-    const text = form.values['addresses'] ?? '';
-    if (text.trim() === '') return refuse({ field: 'addresses', code: 'REQUIRED' });
-    const done = await locateActors(ctx, site.onlineMaps, text);
+    const done = await locateActors(ctx, site.onlineMaps, values.addresses);
     return done.ok ? done : refuse(...done.refusals.map((one) => ({ ...one, field: 'addresses' })));
   },
   refusals: addressRefusals,
