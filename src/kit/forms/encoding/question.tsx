@@ -38,6 +38,9 @@ export async function askEncoding(
     const message = [w.question, warning].filter(Boolean).join(' ');
     return Response.json({ questions: [{ field: encodingField, message, options }] }, { status, headers });
   }
+  const proposed = readings.find(
+    ({ encoding, text }) => encoding === 'windows-1252' && !text.includes('\ufffd'),
+  );
   const address = visit.url.pathname + visit.url.search;
   const kept = upload && (await keepFile(visit, upload.field, upload.file));
   const carried = Object.keys(posted?.values ?? {})
@@ -67,7 +70,7 @@ export async function askEncoding(
           type="radio"
           label={w.question}
           hint={w.hint}
-          state={{ values: { [encodingField]: warning ? '' : 'windows-1252' }, faults: [] }}
+          state={{ values: { [encodingField]: warning ? '' : (proposed?.encoding ?? '') }, faults: [] }}
           choices={readings.map(({ encoding, text }) => ({
             value: encoding,
             label: text,
