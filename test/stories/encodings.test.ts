@@ -55,7 +55,7 @@ onPeople('a list that an earlier release read in two encodings still opens', asy
   const mixed = Buffer.concat([saved(list, 'windows-1252'), Buffer.from('Élan;Grenoble\r\n')]);
   const asked = await sendOwnFile(lead, mixed);
   asked.withStatus(422).shows(encodingWords.changes.fr('3'));
-  assert.equal(asked.form(encodingWords.next).fields['encoding'], undefined);
+  (await answerEncoding(lead, asked)).shows(encodingWords.choose);
   const columns = await beginImport(lead, mixed, { encoding: 'macintosh' });
   await sqlOn(world, `update register.import set seen = jsonb_set(seen, '{notes,encoding}', '"mixed"')`);
   const preview = await checkColumns(lead, columns, { kind: 'sme' });

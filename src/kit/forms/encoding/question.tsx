@@ -10,6 +10,7 @@ import { encodingField } from '../../tables/encoding.ts';
 import { Notice } from '../../ui/notice.tsx';
 import { page } from '../../ui/page.tsx';
 import { BoxList } from '../boxes.tsx';
+import { ErrorSummary } from '../fields.tsx';
 import { IdempotencyKey } from '../idempotency-key.tsx';
 import { keepFile } from '../kept-pictures.ts';
 import { encodingNames, encodingWords } from './messages.ts';
@@ -22,13 +23,20 @@ interface Asked {
   readonly path?: string;
 }
 
+/** Excel for Windows, unless the file cannot be wholly in its encoding. */
+function proposal({ readings, changesAt }: UnknownEncoding): string {
+  const windows = readings.find(({ encoding }) => encoding === 'windows-1252');
+  return windows && changesAt === null && !windows.text.includes('\ufffd') ? windows.encoding : '';
+}
+
 /** Answers a post with 422: the page, or the question in JSON for a program that asks for it. */
 export async function askEncoding(
   visit: Visit,
-  { readings, changesAt }: UnknownEncoding,
+  unknown: UnknownEncoding,
   { posted, upload, path }: Asked,
 ): Promise<Response> {
   const { lang, request } = visit;
+  const { readings, changesAt } = unknown;
   const w = inLang(encodingWords, lang);
   const status = request.method === 'POST' ? 422 : 200;
   const headers = { 'cache-control': 'private, no-store' };
@@ -38,9 +46,11 @@ export async function askEncoding(
     const message = [w.question, warning].filter(Boolean).join(' ');
     return Response.json({ questions: [{ field: encodingField, message, options }] }, { status, headers });
   }
-  const proposed = readings.find(
-    ({ encoding, text }) => encoding === 'windows-1252' && !text.includes('\ufffd'),
-  );
+  const state = {
+    values: { [encodingField]: proposal(unknown) },
+    // The button sends the field, empty, after the chosen reading.
+    faults: posted && encodingField in posted.values ? [{ field: encodingField, code: w.choose }] : [],
+  };
   const address = visit.url.pathname + visit.url.search;
   const kept = upload && (await keepFile(visit, upload.field, upload.file));
   const carried = Object.keys(posted?.values ?? {})
@@ -63,6 +73,7 @@ export async function askEncoding(
         {[...carried, ...(kept ? [[kept.box, kept.secret]] : [])].map(([name, value]) => (
           <input key={`${name} ${value}`} type="hidden" name={name} value={value} />
         ))}
+        <ErrorSummary lang={lang} state={state} sentences={{}} />
         {warning && <Notice kind="warning" text={warning} />}
         <BoxList
           id={`f-${encodingField}`}
@@ -70,7 +81,7 @@ export async function askEncoding(
           type="radio"
           label={w.question}
           hint={w.hint}
-          state={{ values: { [encodingField]: warning ? '' : (proposed?.encoding ?? '') }, faults: [] }}
+          state={state}
           choices={readings.map(({ encoding, text }) => ({
             value: encoding,
             label: text,
@@ -78,7 +89,7 @@ export async function askEncoding(
           }))}
         />
         <div class="form-actions">
-          <button type="submit" class="button">
+          <button type="submit" class="button" name={encodingField} value="">
             {w.next}
           </button>
           {kept && <a href={address}>{w.otherFile}</a>}
