@@ -98,9 +98,9 @@ test('a team surveys 200 companies and publishes a report, then compares the nex
   const beforeSurvey = submissions.length;
   await steps.createSurvey(team);
   await surveyAndReport(2026, 7, 10);
-  // The limit is 15: three for the import, five for the survey and three for the report.
+  // The limit is 15: three for the import, five for the survey and four for the report with its foreword.
   const counted = [...imported, ...submissions.slice(beforeSurvey)];
-  assert.equal(counted.length, 11, counted.join('\n'));
+  assert.equal(counted.length, 12, counted.join('\n'));
   const first = await steps.readReport(visitor, 2026);
   assertFigures(first, {
     Entreprises: /^200$/,
