@@ -26,6 +26,7 @@ import { startFocus } from '#kit/ui/focus.island.ts';
 import { keepUploads } from '#kit/ui/keep-upload.island.ts';
 import { startMenuCounts } from '#kit/ui/menu-counts.island.ts';
 import { startSearchShortcut } from '#kit/ui/search-shortcut.island.ts';
+import { startDossierDocument } from '#label/dossier/answers/document.island.ts';
 import { startMailPreview } from '#people/outbox/mailings/preview.island.ts';
 import { startPasskeys } from '#people/passkeys/passkey.island.ts';
 import { startLiveMap } from '#register/charts/map.island.ts';
@@ -62,6 +63,8 @@ startCopyLinks();
 startDecidingLine();
 startFields();
 startFocus();
+// After the focus, which it moves to the open question.
+startDossierDocument();
 startGrid();
 // Before the confirmation, which a double click must not open.
 startKeyPause();

@@ -129,6 +129,7 @@ test('two writers’ paragraphs merge, with the cursor and undo kept; the same l
   const first = await writer('Un\n\nDeux\n\nTrois');
   const second = await writer(null, 'territory-editor');
   await first.editor.pressSequentially('Zéro\n');
+  await first.page.locator('.answer-editor summary').click();
   await first.page.locator('[name=ready]').check();
   await first.autosave();
   await second.editor.getByText('Trois').click();
@@ -205,7 +206,7 @@ test('pasted pictures keep their widths, rows and captions, which the keyboard c
   await editor.getByLabel(w.description).nth(4).focus();
   const height = (): Promise<number> => editor.evaluate((one) => one.scrollHeight);
   const open = await height();
-  await page.locator('[name=ready]').hover();
+  await page.locator('.answer-editor summary').hover();
   await page.mouse.down();
   assert.equal(await height(), open);
   await page.mouse.up();

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { exampleId } from '#kit/base/ids.ts';
 import { autosaveWords } from '#kit/forms/autosave.messages.ts';
 import { frameWords } from '#kit/http/messages.ts';
+import { documentWords } from '#label/dossier/answers/messages.ts';
 import { writingWords } from '#label/dossier/writing/messages.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
 import { startApp } from './start-app.ts';
@@ -60,6 +61,7 @@ test('with scripts off, everything missing is left blank with a reason, then fil
     const address = (await missing.getAttribute('href')) ?? '';
     await missing.click();
     if (address.includes('/questions/')) {
+      await lead.locator('.answer-editor summary').click();
       await lead.getByLabel('Raison de l’absence de réponse').fill('Pas encore connu');
       await lead.getByRole('button', { name: 'Laisser vide' }).click();
     } else if (address.includes('/chiffres/')) {
@@ -92,6 +94,9 @@ test('a comment loses nothing of an unsaved answer, with or without scripts', as
     await page.goto(`${app.url}${file}/dossier/questions/projet`, { waitUntil: 'networkidle' });
     const [text, said] = [`Texte ${javaScriptEnabled}`, `Remarque ${javaScriptEnabled}`];
     await page.getByRole('textbox', { name: 'Votre réponse' }).fill(text);
+    await page
+      .locator('.teamwork:not([open]) > summary')
+      .evaluateAll((all: HTMLElement[]) => all[0]?.click());
     assert.equal(await page.getByLabel(writingWords.newComment.fr).isVisible(), javaScriptEnabled);
     const [tab] = javaScriptEnabled
       ? [page]
@@ -101,6 +106,36 @@ test('a comment loses nothing of an unsaved answer, with or without scripts', as
     await tab.locator('.question-comment', { hasText: said }).waitFor();
     assert.equal(await page.locator('textarea[name=text]').inputValue(), text);
     if (javaScriptEnabled) assert.deepEqual(await axeViolations(page), []);
+  }
+});
+
+test('several answers of the document are written, with or without scripts, and none is lost', async () => {
+  for (const javaScriptEnabled of [true, false]) {
+    const page = await enter('territory-editor', { javaScriptEnabled });
+    const keys = ['variete-densite', 'totem', 'reseaux'];
+    const part = (key: string): Locator => page.locator(`.dossier-question:has(#question-${key})`);
+    await page.goto(`${app.url}${file}/dossier/questions/${keys[0]}`, { waitUntil: 'networkidle' });
+    for (const key of keys) {
+      if (key !== keys[0]) await part(key).locator('.closed-answer button').press('Enter');
+      await part(key).getByRole('textbox', { name: 'Votre réponse' }).fill(`${key} ${javaScriptEnabled}`);
+      if (key === keys[0]) await part(key).locator('[value="block:map"]').click();
+    }
+    assert.equal(await page.locator('textarea[name=text]').count(), javaScriptEnabled ? 3 : 1);
+    if (javaScriptEnabled) assert.deepEqual(await axeViolations(page), []);
+    await page.getByRole('button', { name: documentWords.fillFigures.fr }).click();
+    await page.locator('.figure-grid').waitFor();
+    await page.goto(`${app.url}${file}/dossier/questions/projet`);
+    for (const key of keys) await part(key).getByText(`${key} ${javaScriptEnabled}`).waitFor();
+    assert.equal(await part('variete-densite').locator('.answer-data').count(), 1);
+    // The block is offered again once the answer no longer has it.
+    await page.goto(`${app.url}${file}/dossier/questions/${keys[0]}`);
+    await page.locator('textarea[name=text]').evaluate((field: HTMLTextAreaElement) => {
+      field.value = '';
+    });
+    await Promise.all([
+      page.waitForResponse((one) => one.status() === 303),
+      page.locator('[value=save]').press('Enter'),
+    ]);
   }
 });
 

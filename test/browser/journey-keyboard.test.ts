@@ -26,6 +26,11 @@ async function comesIn(button: string, seat?: string): Promise<{ walker: Walker;
   return { walker, keys };
 }
 
+async function unfoldOptions(page: Walker['page'], keys: Keyboard): Promise<void> {
+  await keys.tabTo(page.locator('.answer-editor summary'));
+  await page.keyboard.press('Enter');
+}
+
 /** Leaves one missing thing blank with its reason, on whichever page the check led to. */
 async function leaveBlank({ page, heading, reads }: Walker, keys: Keyboard, name: string): Promise<void> {
   await page.waitForURL(/\/(questions|chiffres|pieces)/);
@@ -40,6 +45,7 @@ async function leaveBlank({ page, heading, reads }: Walker, keys: Keyboard, name
   }
   await heading(name);
   if (page.url().includes('/questions/')) {
+    await unfoldOptions(page, keys);
     await keys.types('Raison de l’absence de réponse', 'Pas encore travaillé');
     await keys.enters('button', 'Laisser vide');
     await reads('Enregistré le');
@@ -62,15 +68,17 @@ test('a candidature is answered, left blank with reasons, checked and filed by k
   await walker.heading(/^Dossier : /);
   await keys.enters('link', 'Comment les entrepreneurs conduisent-ils la démarche ?');
   await walker.heading('Comment les entrepreneurs conduisent-ils la démarche ?');
-  await keys.enters('link', 'Aller au contenu');
   await keys.types('Votre réponse', 'Les entrepreneurs président.');
   await walker.reads('Enregistré à');
+  await unfoldOptions(page, keys);
   await keys.ticks('checkbox', 'Cette réponse est prête');
   await keys.tabTo(page.getByLabel('Votre réponse'), 'backwards');
   await keys.enters('button', 'Enregistrer et continuer');
-  await walker.reads('Question 5 sur 12');
-  await keys.enters('link', 'Revenir à la liste');
+  await page.locator('#question-gouvernance:focus').waitFor();
+  await keys.enters('link', 'Liste des tâches');
   await walker.heading(/^Dossier : /);
+  await keys.enters('link', 'Nombre d’emplois');
+  await walker.heading('Chiffres du dossier');
   await keys.enters('link', 'Nombre d’emplois');
   await walker.heading('Nombre d’emplois');
   await keys.ticks('radio', 'environ 30 000 emplois');

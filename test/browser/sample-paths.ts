@@ -211,6 +211,7 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/candidatures/:slug/fil': '/candidatures/digital-grenoble-2014/fil',
   '/candidatures/:slug/dossier': `${rehearsal}/dossier`,
   '/candidatures/:slug/dossier/questions/:key': `${rehearsal}/dossier/questions/directeur`,
+  '/candidatures/:slug/dossier/chiffres': `${rehearsal}/dossier/chiffres`,
   '/candidatures/:slug/dossier/chiffres/:key': `${rehearsal}/dossier/chiffres/emplois`,
   '/candidatures/:slug/dossier/questionnaire': null,
   '/candidatures/:slug/dossier/verification': `${rehearsal}/dossier/verification`,

@@ -34,6 +34,7 @@ export async function twoWriteOneFile(street: Street): Promise<void> {
   assert.match(await wordsOf(version('La version enregistrée')), /Les entrepreneurs président le comité\./);
   await lead.writes('Fusionner les deux', 'Les entrepreneurs président ; les startups mènent.');
   await lead.presses('Enregistrer le texte fusionné');
+  await lead.unfolds('Marquer comme prête, ou laisser vide');
   await lead.ticks('Cette réponse est prête');
   await lead.reads('Enregistré à');
   await editor.opens(new URL(lead.page.url()).pathname);
@@ -45,17 +46,20 @@ export async function figureIsChosen(street: Street): Promise<void> {
   const editor = await street.as('Contributeur 1 (fictif)');
   await editor.follows(/^Compléter le dossier de candidature/);
   await editor.follows('Nombre d’emplois');
+  await editor.heading('Chiffres du dossier');
+  await editor.follows('Nombre d’emplois');
   await editor.heading('Nombre d’emplois');
   await editor.ticks('environ 30 000 emplois');
   await editor.presses('Enregistrer');
   await editor.heading(/^Dossier : /);
   await editor.follows('Où peut-on expérimenter sur le territoire ?');
+  await editor.unfolds('Marquer comme prête, ou laisser vide');
   await editor.presses('Laisser vide');
   await editor.reads('Indiquez pourquoi vous laissez cet élément vide.');
   await editor.writes('Raison de l’absence de réponse', 'Les terrains d’essai ne sont pas encore choisis.');
   await editor.presses('Laisser vide');
   await editor.reads('Enregistré le');
-  await editor.follows('Revenir à la liste');
+  await editor.follows('Liste des tâches');
   await editor.reads('Raison : Les terrains d’essai ne sont pas encore choisis.', 'Il manque 11 éléments.');
 }
 
@@ -165,6 +169,7 @@ async function leaveTheRestBlank(lead: Walker): Promise<number> {
     await missing.first().click();
     await lead.heading(name.trim());
     if (address.includes('/questions/')) {
+      await lead.unfolds('Marquer comme prête, ou laisser vide');
       await lead.writes('Raison de l’absence de réponse', 'Pas encore travaillé');
       await lead.presses('Laisser vide');
       await lead.page.waitForFunction(() =>

@@ -184,7 +184,6 @@ const storyForms: Readonly<Record<string, (user: User) => Promise<void>>> = {
   'form champions': (user) => submit(user, 'result'),
   async 'form dossier'(user) {
     await user.types('#f-text-editor', 'Camille Roux.');
-    await user.clicks('main [name=ready]');
     await user.clicks('main button[value=next]');
   },
   'form filing': (user) => tickAndSubmit(user, 'attests'),

@@ -31,10 +31,10 @@ export async function prepareCandidature(
     await anna.follow('Liste des tâches', question);
     await anna.submit('Enregistrer', { 'Votre réponse': answer, 'Cette réponse est prête': true });
   }
-  await anna.follow('Liste des tâches', 'Acteurs recensés');
+  await anna.follow('Liste des tâches', 'Acteurs recensés', 'Acteurs recensés');
   await anna.submit('Utiliser ce chiffre');
   await anna.submit('Enregistrer');
-  await anna.follow('Emplois de l’écosystème', 'Saisir un chiffre');
+  await anna.follow('Emplois de l’écosystème', 'Emplois de l’écosystème', 'Saisir un chiffre');
   await anna.submit('Enregistrer le chiffre', {
     Valeur: '1250',
     'Date du chiffre': '2025',

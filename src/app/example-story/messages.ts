@@ -127,8 +127,8 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
   dossier: {
     button: { fr: 'Finir le dossier', en: 'Finish the application' },
     instruction: {
-      fr: `Il reste à dire qui dirige votre équipe : écrivez un nom, par exemple « ${suggestedLeader} », cochez « Cette réponse est prête », puis enregistrez.`,
-      en: `It remains to say who runs your team: write a name, such as “${suggestedLeader}”, tick “This answer is ready”, then save.`,
+      fr: `Il reste à dire qui dirige votre équipe : écrivez un nom, par exemple « ${suggestedLeader} », puis enregistrez.`,
+      en: `It remains to say who runs your team: write a name, such as “${suggestedLeader}”, then save.`,
     },
     saved: {
       fr: 'C’était la dernière réponse à écrire, les autres sont faites : lisez le dossier mis en page.',

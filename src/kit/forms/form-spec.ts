@@ -23,6 +23,8 @@ export interface Button {
 export interface FormLook {
   /** The first one is what Enter presses. */
   readonly button: string | Button | readonly Button[];
+  /** For buttons outside the form that send it. */
+  readonly id?: string | undefined;
   /** Whom or what the form is about, where many rows have the same buttons. Read aloud, not shown. */
   readonly about?: string | undefined;
   /** Keeps the form folded under this text, unless it was just refused. */

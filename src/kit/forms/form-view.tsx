@@ -9,7 +9,7 @@ import { asTexts, type Button, buttonsOf, type FormSpec } from './form-spec.ts';
 import { versionField, versionOf } from './form-version.ts';
 import { IdempotencyKey } from './idempotency-key.tsx';
 import { MailNote } from './mail-note.tsx';
-import { formsOfPage } from './page-forms.tsx';
+import { fieldIdPrefix, formsOfPage } from './page-forms.tsx';
 import { Asked, fieldsOf, type Question } from './questions.tsx';
 
 interface Props {
@@ -37,12 +37,18 @@ export function FormView({ visit, declaration, spec, upload, autosave }: Props):
   const names = fields.map((one) => one.name);
   const version = saved && { [versionField]: state.values[versionField] ?? versionOf(names, saved) };
   const isUnsaved = returned !== null && differs(fields, returned.values, saved ?? asTexts(spec.values));
-  const asking = { lang, state, prefix, conditions: conditionsOf(questions) };
+  const asking = {
+    lang,
+    state,
+    prefix: useContext(fieldIdPrefix) + prefix,
+    conditions: conditionsOf(questions),
+  };
   const about = spec.about && <span class="visually-hidden">, {spec.about}</span>;
   const buttons = buttonsOf(spec).map((one) => <SubmitButton key={one.label} button={one} about={about} />);
   const isButtonsOnly = questions.length === 0 && !intro && !beside;
   const form = (
     <form
+      id={spec.id}
       class={isButtonsOnly ? 'form-buttons' : 'form'}
       method="post"
       action={visit.href(spec.path)}

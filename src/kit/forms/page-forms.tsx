@@ -121,6 +121,9 @@ class FormsOfPage {
 
 export const formsOfPage = createContext<FormsOfPage | null>(null);
 
+/** Put in the field ids of a part that is loaded into a page which already has forms. */
+export const fieldIdPrefix = createContext('');
+
 /** A merged form has faults and no code: its action did not run. */
 function isConflict({ codes = [], state }: RefusedForm): boolean {
   return codes.length === 0 ? state.faults.length > 0 : codes.some(isConflictCode);

@@ -62,10 +62,6 @@ export const dossierWords = {
     en: 'This application was handled outside Totem. See its public page for the available information.',
   },
   seeOthers: { fr: 'Voir les candidatures', en: 'See the applications' },
-  questionNumber: {
-    fr: (rank: number, all: number) => `Question ${rank} sur ${all}`,
-    en: (rank: number, all: number) => `Question ${rank} of ${all}`,
-  },
   waivedTask: { fr: 'Non exigé', en: 'Not required' },
   whyAsked: { fr: 'Pourquoi cette question est posée', en: 'Why we ask this' },
   answer: { fr: 'Votre réponse', en: 'Your answer' },
@@ -76,7 +72,6 @@ export const dossierWords = {
   },
   save: { fr: 'Enregistrer', en: 'Save' },
   saveNext: { fr: 'Enregistrer et continuer', en: 'Save and continue' },
-  blankTitle: { fr: 'Laisser vide et indiquer pourquoi', en: 'Leave blank and explain why' },
   blankHint: {
     fr: 'Vous pouvez déposer un dossier incomplet. Indiquez pourquoi cette réponse manque. Votre texte reste dans l’historique.',
     en: 'You can submit an incomplete application. Explain why this answer is missing. Your text stays in the history.',
@@ -88,8 +83,6 @@ export const dossierWords = {
     en: (when: string, who: string) => `Saved on ${when} by ${who}`,
   },
   colleague: { fr: 'un membre de l’équipe', en: 'a team member' },
-  previous: { fr: 'Question précédente', en: 'Previous question' },
-  next: { fr: 'Question suivante', en: 'Next question' },
   backToTasks: { fr: 'Revenir à la liste', en: 'Back to the list' },
   conflict: { fr: 'Deux versions de cette réponse', en: 'Two versions of this answer' },
   conflictLead: {
@@ -211,6 +204,8 @@ export const dossierNavWords = {
   afterwards: { fr: 'Après le dépôt', en: 'After submission' },
   cover: { fr: 'Couverture', en: 'Cover' },
   publicPage: { fr: 'Page publique', en: 'Public page' },
+  write: { fr: 'Rédiger le dossier', en: 'Write the application' },
+  figures: { fr: 'Chiffres du dossier', en: 'The application’s figures' },
   wholeDraft: { fr: 'Lire le brouillon', en: 'Read the draft' },
   word: { fr: 'Importer un fichier Word', en: 'Import a Word file' },
   owners: { fr: 'Répartir les questions', en: 'Assign questions' },

@@ -73,6 +73,10 @@ export async function findFigureChoice(
   return row ?? null;
 }
 
+export function readFigureChoices(ctx: Pick<Ctx, 'db'>, candidatureId: string): Promise<SavedFigure[]> {
+  return selectFigures(ctx, candidatureId).execute();
+}
+
 export async function readAnswers(
   ctx: Pick<Ctx, 'db'>,
   candidatureId: string,
@@ -139,7 +143,7 @@ export async function findRevision(
 
 /** A figure of the territory that was corrected or withdrawn since it was chosen is never filed: the team chooses again. */
 export async function choicesInForce(ctx: Pick<Ctx, 'db'>, candidatureId: string): Promise<SavedFigure[]> {
-  const choices = await selectFigures(ctx, candidatureId).execute();
+  const choices = await readFigureChoices(ctx, candidatureId);
   const chosen = await findFigures(
     ctx,
     choices.flatMap((one) => one.figureId ?? []),

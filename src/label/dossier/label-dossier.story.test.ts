@@ -18,10 +18,9 @@ story('the team reads its task list: every state, progress, team, what is missin
   assert.match(text, /été 2014/);
 });
 
-story('one question per page: saved, then on to the next, and the list says so', async ({ enter }) => {
+story('an answer is saved, then the next question opens', async ({ enter }) => {
   const editor = await enter('mandate/territory-editor');
   const page = await editor.get(question);
-  assert.match(page.text, /Question 4 sur 12/);
   const next = await editor.submit(page, 'Enregistrer et continuer', {
     [answerLabel]: 'Les entrepreneurs\nprésident.',
     'Cette réponse est prête': 'yes',

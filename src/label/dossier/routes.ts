@@ -15,6 +15,7 @@ import { insertForm } from './embeds/insert.page.ts';
 import { layoutForm } from './embeds/layout.page.tsx';
 import { postPicture, showDraftPicture } from './embeds/pictures.page.ts';
 import { postCount, postFigureChoice, showFigureChoice } from './figures/choice.page.tsx';
+import { postFigureGrid, showFigureGrid } from './figures/grid.page.tsx';
 import { showGovernanceCheck } from './governance/check.page.tsx';
 import { postGovernance, showGovernance } from './governance/edit.page.tsx';
 import {
@@ -41,6 +42,8 @@ export const dossierRoutes: readonly Route[] = [
   at('GET', '/candidatures/:slug/dossier/blocs/:block', signedIn(), showBlock),
   ...form('/candidatures/:slug/dossier/couverture', signedIn(), coverForm),
   ...form('/candidatures/:slug/dossier/questionnaire', signedIn(), questionnaireForm),
+  at('GET', '/candidatures/:slug/dossier/chiffres', signedIn(), showFigureGrid),
+  at('POST', '/candidatures/:slug/dossier/chiffres', signedIn(), postFigureGrid),
   at('GET', '/candidatures/:slug/dossier/chiffres/:key', signedIn(), showFigureChoice),
   at('POST', '/candidatures/:slug/dossier/chiffres/:key', signedIn(), postFigureChoice),
   at('GET', '/candidatures/:slug/dossier/pieces', pieceManage, showPieces),

@@ -112,6 +112,11 @@ function taskPath(kind: Missing['kind'], key: string): string {
   return kind === 'indicator' ? `/dossier/chiffres/${key}` : `/dossier/pieces#${key}`;
 }
 
+/** Where the team's own page leads for a thing: for a figure, to its row of the grid. */
+export function writingPath({ kind, key, path }: Pick<Task, 'kind' | 'key' | 'path'>): string {
+  return kind === 'indicator' ? `/dossier/chiffres#chiffre-${key}` : path;
+}
+
 /** A waived task that nobody filled in is not to do. */
 export function shownState({ state, standing }: Task): TaskState {
   return state === 'to-do' && standing === 'waived' ? 'blank' : state;

@@ -29,7 +29,7 @@ async function framed({ path }: Route, visit: Visit): Promise<Visit> {
   if (path.includes('/suivi') && !candidature.isExternal) return visit;
   const { tabs, pages } = dossierLinks(visit, candidature);
   const deadline = await deadlineLine(visit, candidature);
-  // A question has the outline instead.
+  // The document has the outline instead.
   const links = path.endsWith('/questions/:key') ? null : pages;
   const record = {
     tabs,

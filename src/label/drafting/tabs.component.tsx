@@ -21,6 +21,8 @@ interface DossierPage {
 /** In the order of the work. A tab leads to its first page. */
 const pages: readonly DossierPage[] = [
   { tab: 'writing', name: 'tasks', path: 'dossier', covers: ['externe/appel'] },
+  { tab: 'writing', name: 'write', path: 'dossier/questions' },
+  { tab: 'writing', name: 'figures', path: 'dossier/chiffres' },
   { tab: 'writing', name: 'wholeDraft', path: 'dossier/lecture' },
   { tab: 'writing', name: 'pieces', path: 'dossier/pieces' },
   { tab: 'writing', name: 'governance', path: 'dossier/gouvernance' },
@@ -71,15 +73,23 @@ export function dossierLinks(visit: Visit, candidature: Candidature): DossierLin
   const label = (name: Name): string => dossierNavWords[name][visit.lang];
   const isOpen = mayStillChange(candidature.state);
   const otherKind = candidature.isExternal ? 'here' : 'external';
+  const { criteria, indicators } = candidature.call.content;
+  const [firstQuestion] = criteria.flatMap((one) => one.questions);
   const offered = pages
+    .filter(
+      ({ name }) => (name !== 'write' || firstQuestion) && (name !== 'figures' || indicators.length > 0),
+    )
     .filter(({ only }) => only !== otherKind)
-    .filter(({ name }) => !['cover', 'word'].includes(name) || isOpen)
+    .filter(({ name }) => !['write', 'figures', 'cover', 'word'].includes(name) || isOpen)
     .filter(({ name }) => name !== 'mission' || candidature.renews === null)
     .filter(
       ({ name }) =>
         !['talk', 'councilNote', 'publicPage'].includes(name) || candidature.standing !== 'historical',
     )
-    .map((one) => ({ ...one, path: base + one.path }))
+    .map((one) => ({
+      ...one,
+      path: base + one.path + (one.name === 'write' ? `/${firstQuestion?.key}` : ''),
+    }))
     .filter(({ path }) => opensPage(visit, path));
   const groups = Map.groupBy(offered, (one) => one.tab);
   const current =

@@ -236,9 +236,9 @@ onEmpty(
       'Titre en français': 'Trégor',
       Territoire: 'Lannion (22113)',
     });
-    await erwan.follow('Acteurs recensés');
+    await erwan.follow('Acteurs recensés', 'Acteurs recensés');
     erwan.sees('L’annuaire ne permet pas de calculer ce chiffre');
-    await erwan.follow('Liste des tâches', 'Emplois');
+    await erwan.follow('Liste des tâches', 'Emplois', 'Emplois');
     assert.doesNotMatch(erwan.text, /1 250|autres chiffres/);
     const { fields } = (await own.visitor('Anna').get(`/candidatures/${slug}/dossier/chiffres/emplois`)).form(
       'Enregistrer',
@@ -247,7 +247,12 @@ onEmpty(
     // One of the territory's own figures, unlike one typed in the dossier, is offered for any indicator.
     await recordTerritoryFigure(erwan);
     erwan.sees('310 emplois');
-    await erwan.follow('Liste des tâches', 'Acteurs recensés', 'Choisir parmi les autres chiffres');
+    await erwan.follow(
+      'Liste des tâches',
+      'Acteurs recensés',
+      'Acteurs recensés',
+      'Choisir parmi les autres chiffres',
+    );
     await erwan.submit('Enregistrer', { '310 emplois': true });
     const { id } = present(await findCandidature(world.ctx, slug), slug);
     const unplaced = await registerCount(world.ctx, id, 'companies');

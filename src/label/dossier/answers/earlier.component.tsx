@@ -43,14 +43,14 @@ export function EarlierPassages({ visit, path, question, saved, earlier }: Props
   const images = `/candidatures/${earlier.slug}/depots/${earlier.number}/images`;
   const free = saved === null || saved.text.trim() === '';
   return (
-    <section aria-labelledby="earlier">
-      <h2 id="earlier">{w.title}</h2>
+    <div>
+      <h4>{w.title}</h4>
       <p>
         <a href={visit.href(`/candidatures/${earlier.slug}/depots/${earlier.number}`)}>
           {w.from(earlier.title[lang], earlier.number, formatDay(earlier.at, lang))}
         </a>
       </p>
-      {same ? <AnswerText visit={visit} answer={same} images={images} topHeading={3} /> : <p>{w.notAsked}</p>}
+      {same ? <AnswerText visit={visit} answer={same} images={images} topHeading={5} /> : <p>{w.notAsked}</p>}
       {same && free && (
         <FormView
           visit={visit}
@@ -72,12 +72,12 @@ export function EarlierPassages({ visit, path, question, saved, earlier }: Props
           <summary>{w.others(others.length)}</summary>
           {others.map((one) => (
             <article key={one.question}>
-              <h3>{one.ask[lang]}</h3>
-              <AnswerText visit={visit} answer={one} images={images} topHeading={4} />
+              <h5>{one.ask[lang]}</h5>
+              <AnswerText visit={visit} answer={one} images={images} topHeading={6} />
             </article>
           ))}
         </details>
       )}
-    </section>
+    </div>
   );
 }

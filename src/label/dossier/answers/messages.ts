@@ -47,3 +47,10 @@ export const reasonBesideText = {
   fr: 'Votre texte est conservé, mais pas la raison de l’absence de réponse : effacez-la, ou cliquez sur « Laisser vide ».',
   en: 'Your text is kept, but not the reason for leaving it blank: clear that reason, or leave the answer blank.',
 } as const;
+
+export const documentWords = {
+  options: { fr: 'Marquer comme prête, ou laisser vide', en: 'Mark as ready, or leave blank' },
+  write: { fr: 'Écrire la réponse', en: 'Write the answer' },
+  edit: { fr: 'Modifier la réponse', en: 'Edit the answer' },
+  fillFigures: { fr: 'Remplir les chiffres', en: 'Fill in the figures' },
+} as const;

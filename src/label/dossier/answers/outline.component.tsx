@@ -1,26 +1,26 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { Candidature } from '../../candidatures/queries.ts';
 import { dossierNavWords, dossierWords } from '../../core/dossier.messages.ts';
 import { taskNames } from '../../core/messages.ts';
-import { readDraft } from '../draft.queries.ts';
-import { shownState, tasksOf } from '../tasks.rules.ts';
+import { shownState, type TaskGroup } from '../tasks.rules.ts';
+import { questionAnchor } from './rules.ts';
 
-/** The call's questions by criterion, each with its state, beside the one that is being written. */
-export async function questionOutline(
-  visit: Visit,
-  candidature: Candidature,
-  current: string,
-): Promise<VNode> {
-  const { ctx, lang, href } = visit;
+interface Props {
+  readonly visit: Visit;
+  readonly slug: string;
+  readonly groups: readonly TaskGroup[];
+  readonly current: string;
+}
+
+/** The call's questions by criterion, each with its state. They lead to their place in the document. */
+export function Outline({ visit: { lang, href }, slug, groups, current }: Props): VNode {
   const w = inLang(dossierWords, lang);
-  const groups = tasksOf(candidature.call.content, await readDraft(ctx, candidature.id));
   return (
     <nav class="panel dossier-outline no-print" aria-labelledby="outline">
       <div class="panel-head">
         <h2 id="outline">{w.outline}</h2>
-        <a href={href(`/candidatures/${candidature.slug}/dossier`)}>{dossierNavWords.tasks[lang]}</a>
+        <a href={href(`/candidatures/${slug}/dossier`)}>{dossierNavWords.tasks[lang]}</a>
       </div>
       {groups.map(({ criterion, name, tasks }) => {
         const questions = tasks.filter(({ kind }) => kind === 'question');
@@ -32,10 +32,10 @@ export async function questionOutline(
             {questions.map((task) => (
               <a
                 key={task.key}
-                href={href(`/candidatures/${candidature.slug}${task.path}`)}
+                href={`#${questionAnchor(task.key)}`}
                 title={task.name[lang]}
                 data-state={shownState(task)}
-                aria-current={task.key === current ? 'page' : undefined}
+                aria-current={task.key === current ? 'location' : undefined}
               >
                 {task.name[lang]}
                 <span class="visually-hidden"> ({taskNames[shownState(task)][lang]})</span>
@@ -44,6 +44,11 @@ export async function questionOutline(
           </div>
         );
       })}
+      {groups.some(({ tasks }) => tasks.some(({ kind }) => kind === 'indicator')) && (
+        <div class="side-links">
+          <a href="#chiffres">{dossierNavWords.figures[lang]}</a>
+        </div>
+      )}
     </nav>
   );
 }

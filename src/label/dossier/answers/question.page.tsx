@@ -1,5 +1,4 @@
 import type { VNode } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
@@ -9,32 +8,34 @@ import { mergeByChoice, mergeTexts, withBothEdits } from '#kit/formats/merge-tex
 import { autosaveWords } from '#kit/forms/autosave.messages.ts';
 import type { Autosaved } from '#kit/forms/autosave.ts';
 import type { FormRefusal } from '#kit/forms/faults.ts';
+import { fieldIdPrefix } from '#kit/forms/page-forms.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import type { Heading } from '#kit/ui/page-head.tsx';
+import { TurboFrame } from '#kit/ui/turbo-frame.tsx';
 import { personName } from '#people/public.ts';
+import type { BlockChoice } from '#register/public.ts';
 import { ownDossier } from '../../candidatures/access.page.ts';
 import { dossierFrame } from '../../candidatures/navigation.component.tsx';
 import type { Candidature } from '../../candidatures/queries.ts';
-import { WaiverNote } from '../../candidatures/waiver.component.tsx';
-import { listWaivers, type Waiver } from '../../candidatures/waivers.queries.ts';
-import { Cited } from '../../core/citation.component.tsx';
-import { dossierWords } from '../../core/dossier.messages.ts';
+import { dossierNavWords, dossierWords } from '../../core/dossier.messages.ts';
 import { assetsOf } from '../../model/rich-answer.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
-import { requestsAbout } from '../awaited-requests.component.tsx';
 import { findAnswer, findAnswerText, findRevision, type SavedAnswer } from '../draft.queries.ts';
 import { embedWords } from '../embeds/messages.ts';
+import { OfferedBlocks } from '../embeds/offers.component.tsx';
+import { blockEmbed, blocksFor, withEmbed } from '../embeds/offers.rules.ts';
 import { blockChoices } from '../embeds/resolve.queries.ts';
-import { teamworkSection } from '../writing/comments.page.tsx';
+import { visibleTeamwork } from '../writing/access.page.ts';
+import { TeamworkSection } from '../writing/comments.page.tsx';
+import { questionAddress, type Teamwork } from '../writing/rules.ts';
 import { type AnswerSaved, type SaveAnswerRefusal, saveAnswer } from './actions.ts';
 import { AnswerConflict, choiceName, choices, type MyAnswer } from './conflict.component.tsx';
+import { answerFormId, dossierDocument, questionFrame } from './document.component.tsx';
 import { EarlierPassages } from './earlier.component.tsx';
 import { earlierAnswers } from './earlier.queries.ts';
-import { limitRefusals, reasonBesideText } from './messages.ts';
-import { questionOutline } from './outline.component.tsx';
+import { documentWords, limitRefusals, reasonBesideText } from './messages.ts';
 import {
   answerMax,
   countedLimit,
@@ -44,6 +45,7 @@ import {
   type LimitFault,
   postedText,
   type QuestionPlace,
+  questionAnchor,
   questionPlace,
   reasonMax,
 } from './rules.ts';
@@ -62,38 +64,33 @@ async function load(visit: Visit): Promise<Answering> {
   const place = found(questionPlace(candidature.call.content, visit.params['key'] ?? ''));
   const saved = await findAnswer(visit.ctx, candidature.id, place.question.key);
   const version = (await hiddenField(visit, 'version')) || String(saved?.version ?? 0);
-  return { candidature, place, path: questionPath(candidature, place.question.key), saved, version };
-}
-
-function questionPath({ slug }: Candidature, key: string): string {
-  return `/candidatures/${slug}/dossier/questions/${key}`;
+  return { candidature, place, path: questionAddress(candidature.slug, place.question.key), saved, version };
 }
 
 const words = dossierWords;
 const { ACT_UNKNOWN, DRAFT_CLOSED, REASON_REQUIRED, REASON_TOO_LONG, VERSION_REQUIRED } = words;
 
+/** After saving, `open:` leads to another question, and `block:` adds a data block to the text first. */
+const acts = /^(|save|next|blank|insert|arrange|choose|figures|open:.+|block:[\w-]{1,100})$/;
+
 const answerFields = ask
   .group({
-    act: ask
-      .hidden()
-      .check(
-        (act) => !['', 'save', 'next', 'blank', 'insert', 'arrange', 'choose'].includes(act) && 'ACT_UNKNOWN',
-      ),
+    act: ask.hidden().check((act) => !acts.test(act) && 'ACT_UNKNOWN'),
     // `limitFault` checks its length.
-    text: ask.markdown(words.answer, { lines: 14, max: answerMax }).asText({ isUntrimmed: true }).ifBlank(''),
-    ready: ask
-      .tick(words.ready, { hint: words.readyHint })
-      .asText()
-      .map(
-        (text) => text === 'yes',
-        (isReady) => (isReady ? 'yes' : ''),
-      ),
+    text: ask.markdown(words.answer, { lines: 10, max: answerMax }).asText({ isUntrimmed: true }).ifBlank(''),
     ...ask.section(
-      words.blankTitle,
+      documentWords.options,
       {
-        reason: ask.long(words.blankReason, { max: reasonMax }).ifBlank(''),
+        ready: ask
+          .tick(words.ready, { hint: words.readyHint })
+          .asText()
+          .map(
+            (text) => text === 'yes',
+            (isReady) => (isReady ? 'yes' : ''),
+          ),
+        reason: ask.long(words.blankReason, { max: reasonMax, hint: words.blankHint }).ifBlank(''),
       },
-      { kind: 'group', hint: words.blankHint },
+      { kind: 'group', folded: true },
     ),
     version: ask.hidden().parse((text) => (/^\d{1,9}$/.test(text) ? Number(text) : null), 'VERSION_REQUIRED'),
   })
@@ -194,32 +191,18 @@ const answerForm = fieldForm({
       { label: words.blankButton[lang], kind: 'secondary', name: 'act', value: 'blank' },
     ],
     intro: <p class="field-hint without-editor">{embedWords.tableHint[lang]}</p>,
-    beside: (
-      <>
-        <button type="submit" class="button without-editor" data-kind="secondary" name="act" value="insert">
-          {embedWords.saveAndInsert[lang]}
-        </button>
-        {saved && embedsOf(saved).some(({ kind }) => kind === 'image') && (
-          <button
-            type="submit"
-            class="button without-editor"
-            data-kind="secondary"
-            name="act"
-            value="arrange"
-          >
-            {embedWords.saveAndArrange[lang]}
-          </button>
-        )}
-      </>
-    ),
   }),
   act: async (
     visit,
     answering,
     { values },
   ): Promise<Result<string | Response, FormRefusal<'DRAFT_CLOSED' | LimitFault['code']>>> => {
-    const { act, text, reason, ready, version } = values;
-    const { candidature, place, path } = answering;
+    const { act, reason, ready, version } = values;
+    const text = act.startsWith('block:')
+      ? await withBlock(visit, answering.candidature, values.text, act.slice('block:'.length))
+      : values.text;
+    const isUntouched = version === 0 && text.trim() === '' && reason === '' && !ready;
+    if (isUntouched && /^(open:|figures)/.test(act)) return ok(addressAfter(act, answering));
     const typed = { text, reason, isBlank: act === 'blank' || hasOnlyReason(text, reason), isReady: ready };
     const mine = act === 'choose' ? await withChoices(visit, answering, typed) : typed;
     if (mine instanceof Response) return ok(mine);
@@ -230,16 +213,34 @@ const answerForm = fieldForm({
       const stale = done.refusals.find((one) => one.code === 'STALE');
       return stale ? ok(await answerConflict(visit, answering, mine, stale.theirs)) : refuse('DRAFT_CLOSED');
     }
-    if (act === 'insert') return ok(`${path}/ajout`);
-    if (act === 'arrange') return ok(`${path}/disposition`);
-    if (act !== 'next') return ok(done.value.isMerged ? `${path}?fusion` : path);
-    return ok(
-      place.next ? questionPath(candidature, place.next.key) : `/candidatures/${candidature.slug}/dossier`,
-    );
+    return ok(addressAfter(act, answering, done.value.isMerged));
   },
   next: (answer) => answer,
   back: (_, { path }) => path,
 });
+
+function addressAfter(act: string, { candidature, place, path }: Answering, isMerged = false): string {
+  const { slug, call } = candidature;
+  const open = (key: string): string => `${questionAddress(slug, key)}#${questionAnchor(key)}`;
+  if (act === 'insert') return `${path}/ajout`;
+  if (act === 'arrange') return `${path}/disposition`;
+  if (act === 'next' && place.next) return open(place.next.key);
+  if (act === 'next' || act === 'figures')
+    return `/candidatures/${slug}/dossier${call.content.indicators.length > 0 ? '/chiffres' : ''}`;
+  const other = act.startsWith('open:') && questionPlace(call.content, act.slice('open:'.length));
+  if (other) return open(other.question.key);
+  return `${path}${isMerged ? '?fusion' : ''}#${questionAnchor(place.question.key)}`;
+}
+
+async function withBlock(
+  { ctx, lang }: Visit,
+  dossier: Candidature,
+  text: string,
+  id: string,
+): Promise<string> {
+  const choice = (await blockChoices(ctx, dossier, lang)).find((one) => one.id === id);
+  return choice ? withEmbed(text, blockEmbed(choice)) : text;
+}
 
 /** The writer's text merged with the version that the conflict page showed, or that page again if a choice is missing. */
 async function withChoices(visit: Visit, answering: Answering, mine: MyAnswer): Promise<MyAnswer | Response> {
@@ -288,27 +289,29 @@ async function answerConflict(
     theirs,
     theirName: await writerOf(visit, theirs),
   };
-  return drawPage(
+  const blocks = await blockChoices(visit.ctx, candidature, visit.lang);
+  return drawAlone(
     visit,
     answering,
-    <div {...(await editorSettings(visit, answering))}>
+    <div {...editorSettings(visit, answering, blocks)}>
       <AnswerConflict visit={visit} {...conflict} />
     </div>,
-    { status: 422 },
+    422,
   );
 }
 
 /** The attributes that give syntax 2 to the editor inside their element. */
-async function editorSettings(
-  { ctx, lang, href }: Visit,
+function editorSettings(
+  { lang, href }: Visit,
   { candidature, place: { question } }: Answering,
-): Promise<Record<string, string | number>> {
+  blocks: readonly BlockChoice[],
+): Record<string, string | number> {
   return {
     'data-rich-text': '',
     'data-limit': countedLimit(`${question.ask[lang]} ${question.why[lang]}`),
     'data-images': href(draftImages(candidature.slug)),
     'data-image-bytes': photoBytesMax,
-    'data-blocks': JSON.stringify(await blockChoices(ctx, candidature, lang)),
+    'data-blocks': JSON.stringify(blocks),
     'data-block-previews': href(`/candidatures/${candidature.slug}/dossier/blocs`),
   };
 }
@@ -318,111 +321,97 @@ async function writerOf({ ctx, lang }: Visit, answer: SavedAnswer | null): Promi
   return name ?? words.colleague[lang];
 }
 
-async function drawQuestion(visit: Visit, answering: Answering): Promise<Response> {
+/** A question's editor, with its comments and its earlier answer. `prefix` is put in its ids. */
+async function questionEditor(
+  visit: Visit,
+  answering: Answering,
+  work: Teamwork,
+  prefix = '',
+): Promise<VNode> {
   const { ctx, lang } = visit;
   const { candidature, place, path, saved } = answering;
-  if (!mayStillChange(candidature.state))
-    return drawPage(visit, answering, <Notice kind="info" text={words.closed[lang]} />);
+  const { question } = place;
   const savedNote =
     saved && words.saved[lang](formatInstant(saved.editedAt, lang), await writerOf(visit, saved));
   // Filed versions are closed to an outside writer.
   const isWriter = visit.viewer.acting?.role === 'territory_writer';
   const earlier = isWriter ? null : await earlierAnswers(ctx, candidature);
-  return drawPage(
-    visit,
-    answering,
+  const blocks = await blockChoices(ctx, candidature, lang);
+  const hasPicture = saved !== null && embedsOf(saved).some(({ kind }) => kind === 'image');
+  const beside = (
     <>
+      <button type="submit" class="button without-editor" data-kind="secondary" name="act" value="insert">
+        {embedWords.saveAndInsert[lang]}
+      </button>
+      {hasPicture && (
+        <button type="submit" class="button without-editor" data-kind="secondary" name="act" value="arrange">
+          {embedWords.saveAndArrange[lang]}
+        </button>
+      )}
+      <OfferedBlocks lang={lang} blocks={blocksFor(question, blocks, saved)} />
+    </>
+  );
+  return (
+    <fieldIdPrefix.Provider value={prefix}>
       {visit.url.searchParams.has('fusion') && (
         <Notice kind="info" role="status" text={autosaveWords.merged[lang]} />
       )}
-      <div class="panel answer-editor" {...(await editorSettings(visit, answering))}>
-        <answerForm.Form visit={visit} thing={answering} savedNote={savedNote ?? undefined} />
+      <div class="answer-editor" {...editorSettings(visit, answering, blocks)}>
+        <answerForm.Form
+          visit={visit}
+          thing={answering}
+          id={prefix + answerFormId}
+          savedNote={savedNote ?? undefined}
+          beside={beside}
+        />
       </div>
-      <EarlierPassages
+      <TeamworkSection
         visit={visit}
-        path={path}
-        saved={saved}
-        question={place.question.key}
-        earlier={earlier}
+        discussion={{ candidature, question, path, work, from: 'question' }}
+        prefix={prefix}
       />
-    </>,
-    { comments: await teamworkSection(visit, { candidature, question: place.question, path }) },
+      <EarlierPassages visit={visit} path={path} saved={saved} question={question.key} earlier={earlier} />
+    </fieldIdPrefix.Provider>
   );
 }
 
-async function drawPage(
-  visit: Visit,
-  { candidature, place }: Answering,
-  content: VNode,
-  { status = 200, comments }: { readonly status?: number; readonly comments?: VNode } = {},
-): Promise<Response> {
+async function drawDocument(visit: Visit, answering: Answering): Promise<Response> {
+  const { lang } = visit;
+  const { candidature, place } = answering;
+  if (!mayStillChange(candidature.state))
+    return drawAlone(visit, answering, <Notice kind="info" text={words.closed[lang]} />);
+  const work = await visibleTeamwork(visit, candidature);
+  const { key } = place.question;
+  const frame = questionFrame(key);
+  if (visit.request.headers.get('turbo-frame') === frame) {
+    const editor = await questionEditor(visit, answering, work, `${frame}-`);
+    return page(visit, {
+      title: place.question.ask[lang],
+      body: <TurboFrame id={frame}>{editor}</TurboFrame>,
+    });
+  }
+  const editor = await questionEditor(visit, answering, work);
   return page(visit, {
-    title: place.question.ask[visit.lang],
-    status,
-    ...dossierFrame(visit.lang, candidature),
-    heading: questionHeading(visit, place, await listWaivers(visit.ctx, candidature.id)),
-    side: (
-      <>
-        {await questionOutline(visit, candidature, place.question.key)}
-        {comments}
-      </>
-    ),
-    body: (
-      <>
-        {await requestsAbout(visit, candidature, [place.question.key, place.criterion.key])}
-        {content}
-        <QuestionNav visit={visit} slug={candidature.slug} place={place} />
-      </>
-    ),
+    title: dossierNavWords.write[lang],
+    ...dossierFrame(lang, candidature),
+    heading: { kicker: candidature.title[lang] },
+    ...(await dossierDocument(visit, { candidature, work, openKey: key, editor })),
   });
 }
 
-/** What is asked, why, where that was read, and the waiver if the Mission dispensed from it (LBL-09). */
-function questionHeading(visit: Visit, place: QuestionPlace, waivers: readonly Waiver[]): Heading {
+/** A page about this question only. */
+function drawAlone(visit: Visit, { candidature, place }: Answering, body: VNode, status = 200): Response {
   const { lang } = visit;
-  const w = inLang(dossierWords, lang);
-  const { question, criterion } = place;
-  const waiver = waivers.find((one) => one.item === question.key || one.item === criterion.key);
-  const details = (
-    <>
-      {(question.why[lang] !== '' || criterion.looksAt[lang] !== '') && (
-        <details class="question-help">
-          <summary>{w.whyAsked}</summary>
-          <p>{question.why[lang]}</p>
-          <p>{criterion.looksAt[lang]}</p>
-          <Cited visit={visit} sources={question.sources} />
-        </details>
-      )}
-      {waiver && <WaiverNote visit={visit} waiver={waiver} />}
-    </>
-  );
-  const state = <span class="muted">{w.questionNumber(place.rank, place.all)}</span>;
-  return { kicker: `${criterion.key}. ${criterion.name[lang]}`, state, details };
+  return page(visit, {
+    title: place.question.ask[lang],
+    status,
+    ...dossierFrame(lang, candidature),
+    heading: { kicker: words.groupOf[lang](place.criterion.key, place.criterion.name[lang]) },
+    body,
+  });
 }
 
-type NavProps = { readonly visit: Visit; readonly slug: string; readonly place: QuestionPlace };
+/** GET /candidatures/:slug/dossier/questions/:key: the whole document, open at this question. Its frame gets the editor alone. */
+export const showQuestion: Screen = async (visit) => drawDocument(visit, await load(visit));
 
-function QuestionNav({ visit, slug, place }: NavProps) {
-  const w = inLang(dossierWords, visit.lang);
-  const href = (key: string) => visit.href(`/candidatures/${slug}/dossier/questions/${key}`);
-  return (
-    <nav class="question-nav" aria-label={w.questionNumber(place.rank, place.all)}>
-      {place.previous && (
-        <a href={href(place.previous.key)} rel="prev">
-          ← {w.previous}
-        </a>
-      )}
-      <a href={visit.href(`/candidatures/${slug}/dossier`)}>{w.backToTasks}</a>
-      {place.next && (
-        <a href={href(place.next.key)} rel="next">
-          {w.next} →
-        </a>
-      )}
-    </nav>
-  );
-}
-
-/** GET /candidatures/:slug/dossier/questions/:key: one question, what is asked, why, and the answer as saved. */
-export const showQuestion: Screen = async (visit) => drawQuestion(visit, await load(visit));
-
-export const postQuestion: Screen = answerForm.postOn(drawQuestion);
+export const postQuestion: Screen = answerForm.postOn(drawDocument);

@@ -13,13 +13,10 @@ export const embedsMax = 60;
 /** The longest reason for a blank. */
 export const reasonMax = 2_000;
 
-/** A question with its criterion, its rank among all (from 1), and its neighbours. */
+/** A question with its criterion and the one that follows. */
 export interface QuestionPlace {
   readonly question: CallQuestion;
   readonly criterion: CallCriterion;
-  readonly rank: number;
-  readonly all: number;
-  readonly previous: CallQuestion | null;
   readonly next: CallQuestion | null;
 }
 
@@ -31,13 +28,12 @@ export function questionPlace(call: CallContent, key: string): QuestionPlace | n
   const index = all.findIndex(({ question }) => question.key === key);
   const here = all[index];
   if (!here) return null;
-  return {
-    ...here,
-    rank: index + 1,
-    all: all.length,
-    previous: all[index - 1]?.question ?? null,
-    next: all[index + 1]?.question ?? null,
-  };
+  return { ...here, next: all[index + 1]?.question ?? null };
+}
+
+/** The id of a question's part of the document. */
+export function questionAnchor(key: string): string {
+  return `question-${key}`;
 }
 
 export interface WrittenText {

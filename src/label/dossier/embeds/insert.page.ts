@@ -5,7 +5,6 @@ import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import { imageWords } from '#kit/fields/image.messages.ts';
 import { photoFileField, photoLimits } from '#kit/fields/image-fields.ts';
-import { type Embed, embedSource, type RichPart, richParts } from '#kit/formats/rich-text.ts';
 import type { FormScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -20,6 +19,7 @@ import { editableText, questionPlace } from '../answers/rules.ts';
 import { findAnswer } from '../draft.queries.ts';
 import { storePicture } from './actions.ts';
 import { embedRefusals, embedWords } from './messages.ts';
+import { blockEmbed, withEmbed } from './offers.rules.ts';
 import { pictureRefusals } from './pictures.page.ts';
 import { blockChoices } from './resolve.queries.ts';
 
@@ -33,21 +33,6 @@ async function load(visit: Visit): Promise<Inserting> {
   const candidature = await ownDossier(visit);
   const { question } = found(questionPlace(candidature.call.content, visit.params['key'] ?? ''));
   return { candidature, question, choices: await blockChoices(visit.ctx, candidature, visit.lang) };
-}
-
-/** A form that is sent twice adds its line once. */
-function withEmbed(text: string, embed: Embed): string {
-  const parts = richParts(text);
-  const isThere = (part: RichPart): boolean =>
-    'id' in part && embedSource({ kind: part.kind, id: part.id, label: part.label }) === embedSource(embed);
-  if (parts.some(isThere)) return text;
-  const slot = parts.findIndex((part) => embed.kind === 'image' && part.kind === 'image' && part.id === '');
-  // It takes the width and the row of the missing picture.
-  const line = embedSource({ ...parts[slot], ...embed });
-  return parts
-    .map(({ source }) => source)
-    .toSpliced(slot < 0 ? parts.length : slot, 1, line)
-    .join('\n\n');
 }
 
 export const insertForm: FormScreens = fieldScreens({
@@ -81,7 +66,7 @@ export const insertForm: FormScreens = fieldScreens({
     if (image && !image.ok) return refuse(...image.refusals.map((code) => ({ field: 'files', code })));
     const saved = await findAnswer(ctx, candidature.id, question.key);
     let text = editableText(saved);
-    if (block) text = withEmbed(text, { kind: 'block', id: block.id, label: block.caption ?? block.label });
+    if (block) text = withEmbed(text, blockEmbed(block));
     if (image) text = withEmbed(text, { kind: 'image', id: image.value.id, label: description });
     const done = await saveAnswer(ctx, viewer, {
       slug: candidature.slug,

@@ -36,6 +36,7 @@ export const embedWords = {
     fr: '50 000 caractères au plus. Pour un tableau, collez des cellules, ou séparez-les par des barres : | Filière | Emplois |. Une deuxième ligne | --- | --- | fait de la première un en-tête.',
     en: 'Up to 50,000 characters. For a table, paste cells, or separate them with bars: | Sector | Jobs |. A second row | --- | --- | makes the first one a header.',
   },
+  offers: { fr: 'À ajouter à cette réponse', en: 'Add to this answer' },
   insertTitle: { fr: 'Ajouter une image ou des données', en: 'Add a picture or data' },
   insertLead: {
     fr: 'Une ligne est ajoutée à la fin de la réponse : vous pourrez la déplacer ou l’effacer. Une image prend d’abord la place d’une image manquante.',

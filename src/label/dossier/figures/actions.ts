@@ -200,22 +200,36 @@ export async function keepFigure(
     .execute();
   if (presentedFor === null) return;
   await lockDraft(tx, candidatureId);
+  await writeChoice(tx, viewer, at, candidatureId, presentedFor, { figureId: cited.figure.id });
+}
+
+/** The caller holds the draft's lock. Answers the choice's new version. */
+export async function writeChoice(
+  tx: Tx,
+  viewer: Viewer,
+  at: Date,
+  candidatureId: string,
+  indicator: string,
+  chosen: Choice,
+): Promise<number> {
   const choice = {
-    figure_id: cited.figure.id,
-    blank_reason: null,
+    figure_id: 'figureId' in chosen ? chosen.figureId : null,
+    blank_reason: 'blankReason' in chosen ? chosen.blankReason : null,
     edited_by: signature(viewer, at).person_id,
     edited_at: at,
   };
-  await tx
+  const { version } = await tx
     .withTables<LabelTables>()
     .insertInto('label.figure_choice')
-    .values({ candidature_id: candidatureId, indicator: presentedFor, version: 1, ...choice })
+    .values({ candidature_id: candidatureId, indicator, version: 1, ...choice })
     .onConflict((conflict) =>
       conflict
         .constraint('figure_choice_once')
         .doUpdateSet({ ...choice, version: sql`label.figure_choice.version + 1` }),
     )
-    .execute();
+    .returning('version')
+    .executeTakeFirstOrThrow();
+  return version;
 }
 
 /** Adds a typed figure to those that the caller's own dossier may present, and answers its id. The journal learns nothing of it. */
@@ -238,7 +252,7 @@ export function enterFigure(
   });
 }
 
-function figureOf(count: RegisterCount, indicatorId: string, at: Date, publicUrl: string): Figure {
+export function figureOf(count: RegisterCount, indicatorId: string, at: Date, publicUrl: string): Figure {
   const { countedOn, publisher } = registerCountWords;
   const [id, day] = [newId(at), civilDay(at)];
   const { perimeter, definition } = saidCount(count);

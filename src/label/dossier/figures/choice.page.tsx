@@ -21,7 +21,7 @@ import type { Candidature } from '../../candidatures/queries.ts';
 import { WaiverNote } from '../../candidatures/waiver.component.tsx';
 import { listWaivers } from '../../candidatures/waivers.queries.ts';
 import { Cited } from '../../core/citation.component.tsx';
-import { dossierWords } from '../../core/dossier.messages.ts';
+import { dossierNavWords, dossierWords } from '../../core/dossier.messages.ts';
 import type { CallIndicator } from '../../model/call-content.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import { reasonMax } from '../answers/rules.ts';
@@ -412,7 +412,10 @@ async function draw(visit: Visit, choices: Choices): Promise<Response> {
   const gone = saved !== null && saved.figureId !== null && !offered.some((one) => one.id === saved.figureId);
   return page(visit, {
     title: indicator.name[lang],
-    ...dossierFrame(lang, candidature),
+    crumbs: [
+      ...dossierFrame(lang, candidature).crumbs,
+      { path: `/candidatures/${candidature.slug}/dossier/chiffres`, label: dossierNavWords.figures[lang] },
+    ],
     heading: {
       kicker: `${indicator.criterion}. ${w.figureTitle}`,
       lead: indicator.definition[lang],

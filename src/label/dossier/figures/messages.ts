@@ -70,6 +70,20 @@ export const registerCountWords = {
   publisher: { fr: 'Annuaire', en: 'Register of organisations' },
 } as const;
 
+export const gridWords = {
+  lead: {
+    fr: (author: string) =>
+      `Choisissez un chiffre connu, ou saisissez-le d’après un document de ${author} sur son territoire. Le nom d’un indicateur mène à sa définition, et permet une autre source ou un autre périmètre.`,
+    en: (author: string) =>
+      `Choose a known figure, or enter one from a document by ${author} about its territory. An indicator’s name leads to its definition, and lets you give another source or scope.`,
+  },
+  offers: {
+    fr: (count: number) => `${counted(count, 'fr', 'chiffre proposé', 'chiffres proposés')} dans cette liste`,
+    en: (count: number) => `${counted(count, 'en', 'figure')} offered in this list`,
+  },
+  save: { fr: 'Enregistrer les chiffres', en: 'Save the figures' },
+} as const;
+
 /** The unit of a count that is taken for an indicator of another name. */
 export const countUnits = {
   companies: { fr: 'entreprises', en: 'companies' },

@@ -17,7 +17,7 @@ import { findScope } from '#people/public.ts';
 import type { Candidature } from '../../candidatures/queries.ts';
 import type { CallIndicator } from '../../model/call-content.rules.ts';
 import type { Count } from '../../model/definitions.rules.ts';
-import { findFigureChoice } from '../draft.queries.ts';
+import { readFigureChoices } from '../draft.queries.ts';
 import { countedAs } from './counts.rules.ts';
 
 /** The private figures that a file may present: those its team typed or took from the register, and those it began with as the copy of an earlier one. */
@@ -82,22 +82,42 @@ export async function rivalFigures(
 /** The same for one file, with the counts that its team took from the register and the figure it has already chosen. */
 export async function figuresForFile(
   ctx: Reading,
-  { id, organisationId }: Candidature,
+  candidature: Candidature,
   indicator: CallIndicator,
 ): Promise<OfferedFigure[]> {
-  const counts = (await countedFigures(ctx, id)).filter(
-    (one) => one.indicator.slug === evidenceSlug(indicator),
+  const [figures = []] = await figuresForEach(ctx, candidature, [indicator]);
+  return figures;
+}
+
+/** For several indicators at once, in their order. */
+export async function figuresForEach(
+  ctx: Reading,
+  { id, organisationId }: Candidature,
+  indicators: readonly CallIndicator[],
+): Promise<OfferedFigure[][]> {
+  const territory = await findScope(ctx, 'territory', organisationId);
+  const rivals = territory ? await figuresOf({ ...ctx, territory }, indicators.map(evidenceSlug)) : [];
+  const counts = await countedFigures(ctx, id);
+  const choices = await readFigureChoices(ctx, id);
+  const chosen = await findFigures(
+    ctx,
+    choices.flatMap((one) => one.figureId ?? []),
   );
-  const chosenId = (await findFigureChoice(ctx, id, indicator.key))?.figureId;
-  const chosen = chosenId ? await findFigures(ctx, [chosenId]) : [];
-  const all = [
-    ...(await rivalFigures(ctx, organisationId, indicator)),
-    ...counts
-      .flatMap((one) => offered({ ...one, figures: [one.figure] }))
-      .map((one) => ({ ...one, isPrivate: true })),
-    ...chosen.flatMap((one) => offered({ ...one, figures: [one.figure] })),
-  ];
-  return [...new Map(all.map((one) => [one.id, one])).values()];
+  const alone = (one: CitedFigure): OfferedFigure[] => offered({ ...one, figures: [one.figure] });
+  return indicators.map((indicator) => {
+    const isAsked = (one: Pick<CitedFigure, 'indicator'>): boolean =>
+      one.indicator.slug === evidenceSlug(indicator);
+    const chosenId = choices.find((one) => one.indicator === indicator.key)?.figureId;
+    const all = [
+      ...rivals.filter(isAsked).flatMap(offered),
+      ...counts
+        .filter(isAsked)
+        .flatMap(alone)
+        .map((one) => ({ ...one, isPrivate: true })),
+      ...chosen.filter(({ figure }) => figure.id === chosenId).flatMap(alone),
+    ];
+    return [...new Map(all.map((one) => [one.id, one])).values()];
+  });
 }
 
 /** Where the territory has no figure under the call's indicator, those that it recorded under names of its own. */

@@ -5,13 +5,7 @@ import { byField } from '#kit/forms/declare-form.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
-import {
-  type Discussion,
-  type OwnQuestion,
-  ownDiscussion,
-  questionCrumbs,
-  visibleTeamwork,
-} from './access.page.ts';
+import { type Discussion, ownDiscussion, questionCrumbs } from './access.page.ts';
 import {
   commentAddition,
   commentCorrection,
@@ -87,29 +81,27 @@ function OwnerAndVersions({ visit, discussion }: Props): VNode {
 }
 
 /**
- * The owner, versions and comments, beside an answer. A script saves the answer before one of these forms is sent. Without
+ * The owner, versions and comments, under an answer. A script saves the answer before one of these forms is sent. Without
  * scripts the style sheet hides them, and a link opens them in another tab.
  */
-export async function teamworkSection(visit: Visit, own: OwnQuestion): Promise<VNode> {
+export function TeamworkSection({ visit, discussion, prefix }: Props & { readonly prefix: string }): VNode {
   const w = inLang(writingWords, visit.lang);
-  const discussion: Discussion = {
-    ...own,
-    from: 'question',
-    work: await visibleTeamwork(visit, own.candidature),
-  };
+  const { work, question, path } = discussion;
+  const owner = work.owners.get(question.key);
   return (
-    <section class="panel teamwork no-print" data-under-answer aria-labelledby="commentaires">
+    <details class="teamwork no-print" data-under-answer open={work.comments.has(question.key)}>
+      <summary id={`${prefix}commentaires`}>
+        {w.teamwork}
+        {owner && <span class="muted"> · {owner.name}</span>}
+      </summary>
       <OwnerAndVersions visit={visit} discussion={discussion} />
-      <h2 class="panel-title" id="commentaires">
-        {w.comments}
-      </h2>
       <Comments visit={visit} discussion={discussion} />
       <noscript>
-        <a href={visit.href(`${own.path}/commentaires`)} target="_blank" rel="noopener">
+        <a href={visit.href(`${path}/commentaires`)} target="_blank" rel="noopener">
           {w.inNewTab}
         </a>
       </noscript>
-    </section>
+    </details>
   );
 }
 

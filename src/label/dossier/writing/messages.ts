@@ -12,6 +12,7 @@ export const writingWords = {
   },
   questions: { fr: 'Questions', en: 'Questions' },
   comments: { fr: 'Commentaires', en: 'Comments' },
+  teamwork: { fr: 'Commentaires, responsable et versions', en: 'Comments, owner and versions' },
   private: {
     fr: 'Seuls ceux qui rédigent le dossier les voient. Ils ne sont pas déposés.',
     en: 'Only those who write the application see them. They are not submitted.',

@@ -15,7 +15,7 @@ import { slideWords } from '../../council-note/slides/messages.ts';
 import { talkPath } from '../../council-note/slides/plan.rules.ts';
 import { draftImages } from '../../dossier/answers/rules.ts';
 import type { SavedDraft } from '../../dossier/draft.queries.ts';
-import { missingFrom, tasksOf } from '../../dossier/tasks.rules.ts';
+import { missingFrom, tasksOf, writingPath } from '../../dossier/tasks.rules.ts';
 import { stageWords } from '../../drafting/messages.ts';
 import type { DraftProgress } from '../../drafting/progress.queries.ts';
 import { oldFigureWords } from '../../filing/old-figures.messages.ts';
@@ -42,13 +42,13 @@ export async function missingCard(visit: Visit, candidature: Candidature, draft:
   const w = inLang(teamPageWords, lang);
   const missing = missingFrom(candidature.call.content, draft);
   const old = (await oldFigures(ctx, candidature)).length;
-  const rows = missing.slice(0, missingShown).map(({ kind, name, path }, rank) => ({
+  const rows = missing.slice(0, missingShown).map(({ kind, key, name, path }, rank) => ({
     text: <span id={`missing-${rank}`}>{name[lang]}</span>,
     end: (
       <a
         class="button"
         data-kind="secondary"
-        href={href(`/candidatures/${candidature.slug}${path}`)}
+        href={href(`/candidatures/${candidature.slug}${writingPath({ kind, key, path })}`)}
         aria-describedby={`missing-${rank}`}
       >
         {w[kind]}

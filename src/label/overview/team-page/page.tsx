@@ -23,7 +23,7 @@ import { labelPermissions } from '../../core/permissions.ts';
 import { questionnaireWords } from '../../core/questionnaire.messages.ts';
 import { AwaitedRequests, awaitedRequests, requestPath } from '../../dossier/awaited-requests.component.tsx';
 import { readDraft, type SavedDraft } from '../../dossier/draft.queries.ts';
-import { missingFrom, tasksOf } from '../../dossier/tasks.rules.ts';
+import { missingFrom, tasksOf, writingPath } from '../../dossier/tasks.rules.ts';
 import { uploadPath } from '../../dossier/word/access.page.ts';
 import { visibleTeamwork } from '../../dossier/writing/access.page.ts';
 import { draftProgress } from '../../drafting/progress.queries.ts';
@@ -224,7 +224,7 @@ function nextSteps({ lang, viewer }: Visit, candidature: Candidature, draft: Sav
   const w = inLang(dossierWords, lang);
   const [first] = missingFrom(call.content, draft);
   return [
-    first && { path: `/candidatures/${slug}${first.path}`, label: w.resume, main: true },
+    first && { path: `/candidatures/${slug}${writingPath(first)}`, label: w.resume, main: true },
     { path: checkPath(candidature), label: w.check, main: true },
     may(viewer, labelPermissions, 'candidature.file') && {
       path: `/candidatures/${slug}/${isExternal ? 'externe' : 'depot'}`,

@@ -6,7 +6,7 @@ import { WaiverNote } from '../../candidatures/waiver.component.tsx';
 import type { Waiver } from '../../candidatures/waivers.queries.ts';
 import { dossierWords } from '../../core/dossier.messages.ts';
 import { taskNames, taskTones } from '../../core/messages.ts';
-import { progressOf, type Task, type TaskGroup } from '../../dossier/tasks.rules.ts';
+import { progressOf, type Task, type TaskGroup, writingPath } from '../../dossier/tasks.rules.ts';
 import type { Teamwork } from '../../dossier/writing/rules.ts';
 import { TeamworkSummary } from '../../dossier/writing/summary.component.tsx';
 
@@ -46,7 +46,7 @@ function TaskLine({ visit, slug, task, waivers, work }: Props & { readonly task:
   const idle = task.state === 'to-do' && waiver !== undefined;
   return (
     <li class="task" data-state={idle ? 'blank' : task.state}>
-      <a class="task-name" href={visit.href(`/candidatures/${slug}${task.path}`)}>
+      <a class="task-name" href={visit.href(`/candidatures/${slug}${writingPath(task)}`)}>
         {task.name[lang]}
       </a>
       <span class="badge" data-tone={idle ? 'blank' : taskTones[task.state]}>

@@ -61,7 +61,7 @@ story(
     const current = outline.filter((one) => one.hasAttribute('aria-current'));
     assert.deepEqual(
       current.map((one) => one.getAttribute('href')),
-      [`${file}/dossier/questions/projet`],
+      ['#question-projet'],
     );
   },
 );

@@ -46,6 +46,7 @@ export const otherRoutes: Readonly<Record<string, string>> = {
     'dossier/questions/:key/ajout',
     'dossier/questions/:key/disposition',
   ]),
+  ...because('It enters what a figure’s own form enters: see grid.story.test.ts.', ['dossier/chiffres']),
   ...because('It writes answers from a Word file: see word-import.story.test.ts.', [
     'dossier/word',
     'dossier/word/:id',

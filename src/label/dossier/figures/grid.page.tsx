@@ -1,0 +1,170 @@
+// All the figures of a dossier in one form, so that saving one row never loses what was typed in another.
+import {
+  privateFigureFields,
+  privateFigureOf,
+  privateFigureRefusals,
+  privateFigureValues,
+} from '#evidence/parts.tsx';
+import { percentageFault } from '#evidence/public.ts';
+import { newId } from '#kit/base/ids.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { formContent } from '#kit/fields/field-form.ts';
+import { readValues } from '#kit/fields/submitted.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import type { FormRefusal } from '#kit/forms/faults.ts';
+import { asTexts } from '#kit/forms/form-spec.ts';
+import { keyWithContent } from '#kit/forms/submission-keys.ts';
+import { type Form, formOf } from '#kit/http/form.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import { page } from '#kit/ui/page.tsx';
+import { ownDossier } from '../../candidatures/access.page.ts';
+import { dossierFrame } from '../../candidatures/navigation.component.tsx';
+import type { Candidature } from '../../candidatures/queries.ts';
+import { dossierNavWords, dossierWords } from '../../core/dossier.messages.ts';
+import { mayStillChange } from '../../model/support-window.rules.ts';
+import { requestsAbout } from '../awaited-requests.component.tsx';
+import { citedIndicator, figureOf } from './actions.ts';
+import { type FigureChange, saveFigures } from './grid.actions.ts';
+import { type Cell, cellName, countOption, rowQuestion, savedCells } from './grid.component.tsx';
+import { type FigureRow, readFigureRows } from './grid.queries.ts';
+import { gridWords } from './messages.ts';
+
+interface Grid {
+  readonly candidature: Candidature;
+  readonly path: string;
+  readonly rows: readonly FigureRow[];
+}
+
+/** Null for a row that stays as it is. */
+type RowReading = Result<FigureChange | null, FormRefusal<string>>;
+
+async function load(visit: Visit): Promise<Grid> {
+  const candidature = await ownDossier(visit);
+  const path = `/candidatures/${candidature.slug}/dossier/chiffres`;
+  return { candidature, path, rows: await readFigureRows(visit.ctx, candidature) };
+}
+
+function readChosen({ ctx, site }: Visit, row: FigureRow, form: Form): RowReading {
+  const { indicator, offered, count, saved } = row;
+  const { key } = indicator;
+  const chosen = form.text(cellName(row, 'figure'));
+  const fault = (cell: Cell, code: string): RowReading => refuse({ field: cellName(row, cell), code });
+  if (chosen === 'none') {
+    const blankReason = form.text(cellName(row, 'reason')).trim();
+    if (blankReason === '') return fault('reason', 'REASON_REQUIRED');
+    return ok(blankReason === saved?.blankReason ? null : { key, kind: 'chosen', choice: { blankReason } });
+  }
+  if (chosen.startsWith('count:')) {
+    if (!count || chosen !== countOption(count)) return fault('figure', 'COUNT_CHANGED');
+    const cited = citedIndicator(indicator, ctx.now());
+    const figure = figureOf(count, cited.id, ctx.now(), site.publicUrl);
+    return ok({ key, kind: 'counted', cited: { indicator: cited, figure } });
+  }
+  if (chosen === saved?.figureId) return ok(null);
+  const figure = offered.find(({ id }) => id === chosen);
+  if (!figure) return fault('figure', 'FIGURE_NOT_OFFERED');
+  if (figure.value !== null && percentageFault(indicator, figure.value, figure.unit) === 'SHARE_OUT_OF_RANGE')
+    return fault('figure', 'SHARE_OUT_OF_RANGE');
+  return ok({ key, kind: 'chosen', choice: { figureId: chosen } });
+}
+
+/** By field of the whole figure form, the cell that fills it. */
+const typedCells: Readonly<Record<string, Cell>> = { value: 'value', asOf: 'date', sourceTitleFr: 'source' };
+
+/** The whole figure form reads the row, with its proposed values for what the row does not ask. */
+async function readTyped(
+  { ctx, lang }: Visit,
+  carrier: string,
+  row: FigureRow,
+  form: Form,
+): Promise<RowReading> {
+  const typed = Object.entries(typedCells).map(([name, cell]) => {
+    const field = cellName(row, cell);
+    return { name, field, text: form.text(field).trim() };
+  });
+  const blanks = typed.filter(({ text }) => text === '');
+  if (blanks.length === typed.length) return ok(null);
+  if (blanks.length > 0) return refuse(...blanks.map(({ field }) => ({ field, code: 'REQUIRED' })));
+  const target = { indicator: citedIndicator(row.indicator, ctx.now()), sources: [], corrected: undefined };
+  const fields = privateFigureFields(target);
+  const texts = new URLSearchParams(
+    asTexts(formContent(fields, { values: privateFigureValues(target, carrier) }, lang).values),
+  );
+  for (const { name, text } of typed) texts.set(name, text);
+  const read = await readValues(fields, { form: formOf(texts, lang), lang, today: civilDay(ctx.now()) });
+  if (!read.ok)
+    return refuse(
+      ...read.refusals.map((one) => ({
+        ...one,
+        field: cellName(row, typedCells[one.field ?? ''] ?? 'source'),
+      })),
+    );
+  const { indicator } = target;
+  const figure = privateFigureOf(read.value, {
+    id: newId(ctx.now()),
+    indicatorId: indicator.id,
+    replaces: null,
+  });
+  return ok({ key: row.indicator.key, kind: 'entered', cited: { indicator, figure } });
+}
+
+const { COUNT_CHANGED, DRAFT_CLOSED, FIGURE_NOT_OFFERED, REASON_REQUIRED } = dossierWords;
+
+const gridForm = declareForm<Grid, string, unknown>({
+  load,
+  form: (visit, { path, rows }) => ({
+    path,
+    questions: rows.map((row) => rowQuestion(visit, path, row)),
+    saved: Object.assign({}, ...rows.map(savedCells)),
+    button: gridWords.save[visit.lang],
+  }),
+  act: async (visit, { candidature, rows }, sent) => {
+    const readings: RowReading[] = [];
+    for (const row of rows)
+      readings.push(
+        sent.form.text(cellName(row, 'figure')) === ''
+          ? await readTyped(visit, candidature.carrier, row, sent.form)
+          : readChosen(visit, row, sent.form),
+      );
+    const faults = readings.flatMap((one) => (one.ok ? [] : one.refusals));
+    if (faults.length > 0) return refuse(...faults);
+    const changes = readings.flatMap((one) => (one.ok && one.value) || []);
+    if (changes.length === 0) return ok(null);
+    return saveFigures(visit.ctx, visit.viewer, candidature.id, changes, keyWithContent(sent));
+  },
+  refusals: { ...privateFigureRefusals, COUNT_CHANGED, DRAFT_CLOSED, FIGURE_NOT_OFFERED, REASON_REQUIRED },
+  back: (_, { path }) => path,
+});
+
+async function draw(visit: Visit, grid: Grid): Promise<Response> {
+  const { lang } = visit;
+  const { candidature, rows } = grid;
+  return page(visit, {
+    title: dossierNavWords.figures[lang],
+    ...dossierFrame(lang, candidature),
+    heading: { kicker: candidature.title[lang], lead: gridWords.lead[lang](candidature.carrier) },
+    body: mayStillChange(candidature.state) ? (
+      <>
+        {
+          await requestsAbout(
+            visit,
+            candidature,
+            rows.map((row) => row.indicator.key),
+          )
+        }
+        <div class="panel figure-grid">
+          <gridForm.Form visit={visit} thing={grid} />
+        </div>
+      </>
+    ) : (
+      <Notice kind="info" text={dossierWords.closed[lang]} />
+    ),
+  });
+}
+
+/** GET /candidatures/:slug/dossier/chiffres */
+export const showFigureGrid: Screen = async (visit) => draw(visit, await load(visit));
+
+export const postFigureGrid: Screen = gridForm.postOn(draw);
