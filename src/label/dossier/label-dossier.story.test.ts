@@ -25,7 +25,7 @@ story('an answer is saved, then the next question opens', async ({ enter }) => {
     [answerLabel]: 'Les entrepreneurs\nprésident.',
     'Cette réponse est prête': 'yes',
   });
-  assert.match(next.path, /questions\/gouvernance$/);
+  assert.match(next.path, /questions\/gouvernance#question-gouvernance$/);
   const again = await editor.get(question);
   assert.match(again.text, /Enregistré le .* par Contributeur 1 \(fictif\)/);
   assert.equal(again.form('Enregistrer').fields['text'], 'Les entrepreneurs\nprésident.');

@@ -112,8 +112,9 @@ function QuestionPart(props: PartProps): VNode {
   const waiver = waivers.find(isAbout);
   const isFirst = candidature.call.content.criteria[0]?.questions[0] === question;
   return (
-    <div
+    <fieldset
       class="dossier-question"
+      aria-labelledby={questionAnchor(key)}
       data-address={visit.href(questionAddress(candidature.slug, key))}
       data-keep-focus
     >
@@ -133,7 +134,7 @@ function QuestionPart(props: PartProps): VNode {
       <TurboFrame id={questionFrame(key)}>
         {key === openKey ? editor : <ClosedAnswer {...props} />}
       </TurboFrame>
-    </div>
+    </fieldset>
   );
 }
 

@@ -24,10 +24,12 @@ export function startDossierDocument(): void {
     event.preventDefault();
     visit(address, { action: 'advance' });
   });
-  // A reload, or a sign-in, then comes back to the question that was being written.
-  document.addEventListener('focusin', ({ target }) => {
-    const address = target instanceof Element && target.closest('.answer-editor') && addressOf(target);
-    if (address && address !== location.pathname) history.replaceState(history.state, '', address);
+  document.addEventListener('focusin', followFocus);
+  document.addEventListener('input', ({ target }) => {
+    const link = outlineLinkOf(target);
+    if (link?.dataset['state'] !== 'to-do') return;
+    link.dataset['state'] = 'in-progress';
+    link.querySelector('.visually-hidden')?.remove();
   });
   document.addEventListener('turbo:load', showOpenQuestion);
 }
@@ -36,6 +38,22 @@ function addressOf(target: EventTarget | null): string | undefined {
   return target instanceof Element
     ? target.closest<HTMLElement>(questionPart)?.dataset['address']
     : undefined;
+}
+
+/** For an element of a question's editor. */
+function outlineLinkOf(target: EventTarget | null): HTMLElement | null {
+  const part = target instanceof Element ? target.closest('.answer-editor')?.closest(questionPart) : null;
+  const id = part?.getAttribute('aria-labelledby');
+  return id ? document.querySelector(`.dossier-outline a[href="#${CSS.escape(id)}"]`) : null;
+}
+
+/** A reload, or a sign-in, then comes back to the question that was being written. */
+function followFocus({ target }: Event): void {
+  const [link, address] = [outlineLinkOf(target), addressOf(target)];
+  if (!link || address === location.pathname) return;
+  history.replaceState(history.state, '', address);
+  document.querySelector('.dossier-outline [aria-current]')?.removeAttribute('aria-current');
+  link.ariaCurrent = 'location';
 }
 
 function openEditor(event: Event, clicked: Element): void {

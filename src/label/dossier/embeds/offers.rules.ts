@@ -17,7 +17,7 @@ const subjects: readonly (readonly [RegExp, RegExp])[] = [
     /^(finding-(growth-|champions-jobs)|outcomes-)/,
   ],
   [/\b(recherche|laborato|universit|research|accelerat|incubat)/, /^(finding-cooperation-|origins$)/],
-  [/\b(cooperat|partenari|partner|fluid|grands? groupes?|liens?\b)/, /^(finding-cooperation-|links$)/],
+  [/\b(cooperat|partenari|partner|fluid|grands? groupes?|liens?\b)/, /^finding-cooperation-/],
   [
     /\b(variet|diversit|filiere|secteur|sector|speciali|chaine)/,
     /^(finding-(speciality-|chain$)|landscape$)/,
@@ -41,7 +41,10 @@ export function blocksFor(
   const asked = foldedText(`${ask.fr} ${ask.en}`);
   const shown = new Set((answer ? embedsOf(answer) : []).map(({ id }) => id));
   const isFinding = ({ id }: BlockChoice): number => Number(id.startsWith('finding-'));
-  const unused = choices.filter(({ id }) => !shown.has(id)).sort((a, b) => isFinding(b) - isFinding(a));
+  const otherPeriods = choices.filter(({ id }) => id.startsWith('outcomes-')).slice(1);
+  const unused = choices
+    .filter((one) => !shown.has(one.id) && !otherPeriods.includes(one))
+    .sort((a, b) => isFinding(b) - isFinding(a));
   const matching = subjects
     .filter(([words]) => words.test(asked))
     .flatMap(([, ids]) => unused.filter(({ id }) => ids.test(id)));

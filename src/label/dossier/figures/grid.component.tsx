@@ -110,12 +110,15 @@ function Row({ visit, path, row, fields, ask }: RowProps): VNode {
   const { lang, href } = visit;
   const { indicator, saved, waiver } = row;
   const figure = presented(row);
-  const offerCount = row.offered.length + (row.count ? 1 : 0);
+  const [offer, ...others] = [
+    ...(row.count ? [countText(row.count, indicator.unit, lang)] : []),
+    ...row.offered.map((one) => figureText(saidFigure(one), lang)),
+  ];
   return (
     <fieldset class="figure-row" id={`chiffre-${indicator.key}`}>
       <legend>
         <a href={href(path)}>{indicator.name[lang]}</a>
-        {!saved && offerCount > 0 && <span class="badge">{gridWords.offers[lang](offerCount)}</span>}
+        {!saved && offer && <span class="muted">{gridWords.offers[lang](offer, others.length)}</span>}
       </legend>
       {fields.map(ask)}
       {figure && (

@@ -78,8 +78,9 @@ export const gridWords = {
       `Choose a known figure, or enter one from a document by ${author} about its territory. An indicator’s name leads to its definition, and lets you give another source or scope.`,
   },
   offers: {
-    fr: (count: number) => `${counted(count, 'fr', 'chiffre proposé', 'chiffres proposés')} dans cette liste`,
-    en: (count: number) => `${counted(count, 'en', 'figure')} offered in this list`,
+    fr: (first: string, others: number) =>
+      `Dans la liste : ${first}${others > 0 ? `, et ${counted(others, 'fr', 'autre')}` : ''}`,
+    en: (first: string, others: number) => `In the list: ${first}${others > 0 ? `, and ${others} more` : ''}`,
   },
   save: { fr: 'Enregistrer les chiffres', en: 'Save the figures' },
 } as const;
