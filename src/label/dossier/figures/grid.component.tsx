@@ -123,7 +123,7 @@ function Row({ visit, path, row, fields, ask }: RowProps): VNode {
       {fields.map(ask)}
       {figure && (
         <div class="figure-row-proof">
-          <FigureProof visit={visit} figure={saidFigure(figure)} />
+          <FigureProof visit={visit} figure={{ ...saidFigure(figure), note: null }} />
           {figure.isPrivate && (
             <a href={href(`${path}?saisie=${figure.id}`)}>{privateFigureWords.correctFigure[lang]}</a>
           )}
