@@ -7,15 +7,15 @@ import {
 } from '#evidence/parts.tsx';
 import { percentageFault } from '#evidence/public.ts';
 import { newId } from '#kit/base/ids.ts';
-import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { formContent } from '#kit/fields/field-form.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm, formContent } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
 import { readValues } from '#kit/fields/submitted.ts';
-import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import { asTexts } from '#kit/forms/form-spec.ts';
-import { keyWithContent } from '#kit/forms/submission-keys.ts';
-import { type Form, formOf } from '#kit/http/form.ts';
+import { formOf } from '#kit/http/form.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -40,19 +40,37 @@ interface Grid {
 /** Null for a row that stays as it is. */
 type RowReading = Result<FigureChange | null, FormRefusal<string>>;
 
+type Cells = Readonly<Record<Cell, string>>;
+
+/** Gives a row's texts unchecked: which of them count depends on its list. */
+function rowField(visit: Visit, path: string, row: FigureRow): FormField<Cells> {
+  const text = (cell: Cell): FormField<string> => ask.hidden().named(cellName(row, cell));
+  return ask
+    .group<Cells>({
+      figure: text('figure'),
+      value: text('value'),
+      date: text('date'),
+      source: text('source'),
+      reason: text('reason'),
+    })
+    .askedAs({ parts: { questions: () => [rowQuestion(visit, path, row)] } });
+}
+
 async function load(visit: Visit): Promise<Grid> {
   const candidature = await ownDossier(visit);
   const path = `/candidatures/${candidature.slug}/dossier/chiffres`;
   return { candidature, path, rows: await readFigureRows(visit.ctx, candidature) };
 }
 
-function readChosen({ ctx, site }: Visit, row: FigureRow, form: Form): RowReading {
+function readChosen(
+  { ctx, site }: Visit,
+  row: FigureRow,
+  { figure: chosen, reason: blankReason }: Cells,
+): RowReading {
   const { indicator, offered, count, saved } = row;
   const { key } = indicator;
-  const chosen = form.text(cellName(row, 'figure'));
   const fault = (cell: Cell, code: string): RowReading => refuse({ field: cellName(row, cell), code });
   if (chosen === 'none') {
-    const blankReason = form.text(cellName(row, 'reason')).trim();
     if (blankReason === '') return fault('reason', 'REASON_REQUIRED');
     return ok(blankReason === saved?.blankReason ? null : { key, kind: 'chosen', choice: { blankReason } });
   }
@@ -78,11 +96,11 @@ async function readTyped(
   { ctx, lang }: Visit,
   carrier: string,
   row: FigureRow,
-  form: Form,
+  cells: Cells,
 ): Promise<RowReading> {
   const typed = Object.entries(typedCells).map(([name, cell]) => {
     const field = cellName(row, cell);
-    return { name, field, text: form.text(field).trim() };
+    return { name, field, text: cells[cell] };
   });
   const blanks = typed.filter(({ text }) => text === '');
   if (blanks.length === typed.length) return ok(null);
@@ -112,27 +130,33 @@ async function readTyped(
 
 const { COUNT_CHANGED, DRAFT_CLOSED, FIGURE_NOT_OFFERED, REASON_REQUIRED } = dossierWords;
 
-const gridForm = declareForm<Grid, string, unknown>({
+const gridForm = fieldForm({
   load,
-  form: (visit, { path, rows }) => ({
+  fields: (visit, { path, rows }) => ask.each(rows, (row) => rowField(visit, path, row)),
+  form: ({ lang }, { path, rows }) => ({
     path,
-    questions: rows.map((row) => rowQuestion(visit, path, row)),
-    saved: Object.assign({}, ...rows.map(savedCells)),
-    button: gridWords.save[visit.lang],
+    texts: { saved: Object.assign({}, ...rows.map(savedCells)) },
+    button: gridWords.save[lang],
   }),
-  act: async (visit, { candidature, rows }, sent) => {
+  act: async (
+    visit,
+    { candidature, rows },
+    { values, key },
+  ): Promise<Result<unknown, FormRefusal<string>>> => {
     const readings: RowReading[] = [];
-    for (const row of rows)
+    for (const [rank, row] of rows.entries()) {
+      const cells = present(values[rank], 'each row has its cells');
       readings.push(
-        sent.form.text(cellName(row, 'figure')) === ''
-          ? await readTyped(visit, candidature.carrier, row, sent.form)
-          : readChosen(visit, row, sent.form),
+        cells.figure === ''
+          ? await readTyped(visit, candidature.carrier, row, cells)
+          : readChosen(visit, row, cells),
       );
+    }
     const faults = readings.flatMap((one) => (one.ok ? [] : one.refusals));
     if (faults.length > 0) return refuse(...faults);
     const changes = readings.flatMap((one) => (one.ok && one.value) || []);
     if (changes.length === 0) return ok(null);
-    return saveFigures(visit.ctx, visit.viewer, candidature.id, changes, keyWithContent(sent));
+    return saveFigures(visit.ctx, visit.viewer, candidature.id, changes, key);
   },
   refusals: { ...privateFigureRefusals, COUNT_CHANGED, DRAFT_CLOSED, FIGURE_NOT_OFFERED, REASON_REQUIRED },
   back: (_, { path }) => path,
