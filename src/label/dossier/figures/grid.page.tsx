@@ -6,6 +6,7 @@ import {
   privateFigureValues,
 } from '#evidence/parts.tsx';
 import { percentageFault } from '#evidence/public.ts';
+import type { Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -129,6 +130,13 @@ async function readTyped(
 }
 
 const { COUNT_CHANGED, DRAFT_CLOSED, FIGURE_NOT_OFFERED, REASON_REQUIRED } = dossierWords;
+const refusals: Readonly<Record<string, Said>> = {
+  ...privateFigureRefusals,
+  COUNT_CHANGED,
+  DRAFT_CLOSED,
+  FIGURE_NOT_OFFERED,
+  REASON_REQUIRED,
+};
 
 const gridForm = fieldForm({
   load,
@@ -158,7 +166,7 @@ const gridForm = fieldForm({
     if (changes.length === 0) return ok(null);
     return saveFigures(visit.ctx, visit.viewer, candidature.id, changes, key);
   },
-  refusals: { ...privateFigureRefusals, COUNT_CHANGED, DRAFT_CLOSED, FIGURE_NOT_OFFERED, REASON_REQUIRED },
+  refusals,
   back: (_, { path }) => path,
 });
 
