@@ -19,7 +19,7 @@ async function submit(
 export const fillStoryForm: Readonly<Partial<Record<ActionKey, (who: Walker) => Promise<void>>>> = {
   champions: (who) => submit(who, 'result'),
   async dossier(who) {
-    await who.fills({ text: 'Camille Roux, qui a fondé deux entreprises.', ready: true });
+    await who.fills({ text: 'Camille Roux, qui a fondé deux entreprises.' });
     await press(who, 'button[value=next]');
   },
   filing: (who) => submit(who, 'attests', { attests: true }),

@@ -79,6 +79,10 @@ async function sendSignedOut(app: App, form: SentForm, page: URL | null): Promis
   const cookies = new Map([...form.cookie.split('; '), ...received].map((one) => [one.split('=')[0], one]));
   const shown = await read(app, new URL(back, url), [...cookies.values()].join('; '));
   const given = shown.root.querySelectorAll('main form').flatMap((one) => [...fieldsOf(one, true).values()]);
+  // These send a form from outside it.
+  given.push(
+    ...shown.root.querySelectorAll('main button[form]').map((one) => one.getAttribute('value') ?? ''),
+  );
   const folded = (text: string): string => text.replace(/\s+/g, ' ').trim();
   const held = folded(`${given.join(' ')} ${shown.text}`);
   return [...body.entries()].flatMap(([name, value]) =>
