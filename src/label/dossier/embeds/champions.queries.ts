@@ -19,8 +19,8 @@ export const championsWords = {
   funded: { fr: 'Les entreprises qui ont levé le plus de fonds', en: 'The companies that raised the most' },
   order: { fr: 'dans l’ordre des fonds levés', en: 'in order of funds raised' },
   first: {
-    fr: (shown: number, all: number) => `les ${shown} premières entreprises sur ${all}`,
-    en: (shown: number, all: number) => `the first ${shown} companies out of ${all}`,
+    fr: (shown: number) => `les ${shown} premières entreprises`,
+    en: (shown: number) => `the first ${shown} companies`,
   },
   selected: {
     fr: 'Entreprises de la dernière sélection publiée.',
@@ -74,11 +74,11 @@ export async function leadersBlock(
     : null;
   const w = championsWords;
   const isRanked = champions.some(({ headlines }) => headlines.round.quantity !== null);
-  const isCut = hasChampions && champions.length < companies.length;
+  const isCut = champions.length < companies.length;
   const texts = (lang: Lang): AnswerBlock[Lang] => ({
     title: (hasChampions ? w.title : w.funded)[lang],
     ...(hasChampions && { claim: w.claim[lang](companies.length) }),
-    caption: [isCut && w.first[lang](champions.length, companies.length), isRanked && w.order[lang]]
+    caption: [isCut && w.first[lang](champions.length), isRanked && w.order[lang]]
       .filter(Boolean)
       .join(', '),
     items: champions.map((one) => itemOf(one, lang)),
