@@ -4,7 +4,7 @@ import { ImageRun, Paragraph, Table, TableCell, TableRow } from 'docx';
 import type { MarkdownNode } from '../formats/markdown-tree.ts';
 import { markdownTree } from '../formats/markdown-tree.ts';
 import type { Picture } from './brochure.ts';
-import { drawnBlock } from './docx-drawings.ts';
+import { drawingCards, drawnBlock, isDrawing, notedCaption } from './docx-drawings.ts';
 import {
   type DocxBlock,
   type DocxNode,
@@ -33,12 +33,12 @@ import { laidOut } from './rich-text-blocks.ts';
 
 export function packDossier(dossier: Dossier, letterhead: Letterhead | null): Promise<Uint8Array> {
   const first = firstPageBlocks(dossier);
-  const all = [...first, ...dossier.opening, ...dossier.blocks];
+  const all = [...dossier.opening, ...dossier.blocks];
   const isMarked = !dossier.issuedBefore09;
-  const parts = laidOut(all, dossier.issuedBefore09).map((block, rank) =>
+  const body = laidOut(all, dossier.issuedBefore09).flatMap((block, rank) =>
     isMarked ? markedBlocks(block, markAt(all, rank)) : docxBlocks(block),
   );
-  const [blocks, contentsAfter] = [parts.flat(), parts.slice(0, first.length).flat().length];
+  const [blocks, contentsAfter] = [[...first, ...body], first.length];
   const subtitle = `${dossier.subtitle}\n${dossier.coverText}`;
   return packDocx(
     { ...dossier, subtitle, blocks, contentsAfter, font: 'Calibri', files: pictureFiles(dossier), isMarked },
@@ -46,14 +46,18 @@ export function packDossier(dossier: Dossier, letterhead: Letterhead | null): Pr
   );
 }
 
-function firstPageBlocks({ firstPage }: Dossier): DossierBlock[] {
+function firstPageBlocks({ firstPage }: Dossier): DocxBlock[] {
   if (!firstPage) return [];
   const { title, lead, summary, blocks } = firstPage;
+  const drawings = blocks.filter(isDrawing);
   return [
-    { kind: 'heading', level: 1, text: title },
+    ...markedBlocks({ kind: 'heading', level: 1, text: title }, { kind: 'generated', key: '' }),
     { kind: 'paragraph', text: lead, muted: true },
     { kind: 'paragraph', ...summary },
-    ...blocks,
+    ...blocks.flatMap((block) => {
+      if (!isDrawing(block)) return docxBlocks(block);
+      return block === drawings[0] ? drawingCards(drawings) : [];
+    }),
   ];
 }
 
@@ -126,8 +130,8 @@ function titleBlocks(title: string | undefined): DocxBlock[] {
   return [{ kind: 'parts', make: ({ deep }) => [paragraph(title, options, { bold: true, color: deep })] }];
 }
 
-function captionBlocks({ noted }: DataBlock): DocxBlock[] {
-  const text = [noted?.caption, noted?.number && `[${noted.number}]`].filter(Boolean).join('\u00a0');
+function captionBlocks(block: DataBlock): DocxBlock[] {
+  const text = notedCaption(block);
   return text === '' ? [] : [{ kind: 'parts', make: () => [paragraph(text, { keepNext: true }, small)] }];
 }
 

@@ -1,11 +1,22 @@
 // A dossier's drawings and ranking in a word processor's file. Their labels and values stay editable text.
 import { type Paragraph, Table, TableBorders, TableCell, TableRow } from 'docx';
+import type { DocumentColours } from './document-colours.ts';
 import { type DocxBlock, paragraph, small, textWidth } from './docx-layout.ts';
-import type { Drawing, Ranking } from './dossier.ts';
-import { barLengths } from './pdf-document.ts';
+import type { DataBlock, Drawing, Ranking } from './dossier.ts';
+import { barLengths, barText } from './pdf-document.ts';
 
 /** In twentieths of a point. */
-const [columnHeight, columnWidthMax] = [1900, 1800];
+const [columnHeight, columnWidthMax, cardMargin] = [1900, 1800, 120];
+
+function borderlessTable(rows: readonly TableRow[], columns: number, width: number): Table {
+  return new Table({
+    borders: TableBorders.NONE,
+    layout: 'fixed',
+    width: { size: width * columns, type: 'dxa' },
+    columnWidths: Array(columns).fill(width),
+    rows,
+  });
+}
 
 /** A column is an empty, shaded line of its height. */
 function columnTable({ items }: Drawing, fill: string): Table {
@@ -33,13 +44,61 @@ function columnTable({ items }: Drawing, fill: string): Table {
     paragraph(note, centred, { ...small, size: size - 2 }),
   ]);
   const width = Math.min(columnWidthMax, Math.floor(textWidth / items.length));
-  return new Table({
-    borders: TableBorders.NONE,
-    layout: 'fixed',
-    width: { size: width * items.length, type: 'dxa' },
-    columnWidths: items.map(() => width),
-    rows: [row('bottom', columns), row('top', labels)],
+  return borderlessTable([row('bottom', columns), row('top', labels)], items.length, width);
+}
+
+type DrawingBlock = DataBlock & { readonly content: Drawing };
+
+export function isDrawing(block: DataBlock): block is DrawingBlock {
+  return block.content.kind === 'drawing';
+}
+
+export function notedCaption({ noted }: DataBlock): string {
+  if (!noted?.number) return noted?.caption ?? '';
+  return `${noted.caption || 'Note'}\u00a0[${noted.number}]`;
+}
+
+/** Each value, above a shaded line of its length. `width` is that of the text. */
+function cardParts(block: DrawingBlock, width: number, { deep, bar }: DocumentColours): Paragraph[] {
+  const { items } = block.content;
+  const lengths = barLengths(items);
+  const lines = items.flatMap((item, rank) => {
+    const right = Math.round(width * (1 - (lengths[rank] ?? 0)));
+    const spacing = { after: 40, line: 70, lineRule: 'exact' } as const;
+    const shape = { shading: { fill: item.isHighlighted ? deep : bar }, indent: { right }, spacing };
+    return [
+      paragraph(
+        `${item.label} · ${barText(item)}`,
+        { spacing: { after: 0 } },
+        { size: 16, bold: item.isHighlighted === true },
+      ),
+      ...(lengths[rank] ? [paragraph('', shape)] : []),
+    ];
   });
+  return [
+    paragraph(block.title, { spacing: { after: 60 } }, { size: 19, bold: true, color: deep }),
+    paragraph(notedCaption(block), {}, { ...small, size: 15 }),
+    ...lines,
+    paragraph(block.source, { spacing: { before: 60, after: 0 } }, { size: 15 }),
+  ];
+}
+
+/** Side by side. */
+export function drawingCards(blocks: readonly DrawingBlock[]): DocxBlock {
+  const width = Math.floor(textWidth / blocks.length);
+  const margins = { top: cardMargin, bottom: cardMargin, left: cardMargin, right: cardMargin };
+  const make = (colours: DocumentColours): Table[] => {
+    const children = blocks.map(
+      (one) =>
+        new TableCell({
+          shading: { fill: colours.wash },
+          margins,
+          children: cardParts(one, width - 2 * cardMargin, colours),
+        }),
+    );
+    return [borderlessTable([new TableRow({ children })], blocks.length, width)];
+  };
+  return { kind: 'parts', make };
 }
 
 export function drawnBlock(content: Drawing | Ranking): DocxBlock {
@@ -50,7 +109,7 @@ export function drawnBlock(content: Drawing | Ranking): DocxBlock {
   const items = content.items.map(({ figures, ...one }, rank) => ({
     ...one,
     name: figures.length > 0 ? `${rank + 1}. ${one.name}` : one.name,
-    detail: [...figures.map(({ label, value }) => `${label} ${value}`), one.detail]
+    detail: [...figures.map(({ label, value }) => `${value} (${label})`), one.detail]
       .filter(Boolean)
       .join(' · '),
   }));

@@ -88,6 +88,7 @@
 #let ranking(items, is-brief: false) = {
   let subject(each) = each.label.replace(regex("\\s\\d{4}$"), "")
   let subjects = items.map(item => item.figures.map(subject)).flatten().dedup()
+  subjects = subjects.slice(0, calc.min(3, subjects.len()))
   let side = if is-brief { 0.85cm } else { 1cm }
   set par(leading: 0.35em, spacing: 0.18cm)
   for (rank, item) in items.enumerate(start: 1) {

@@ -83,8 +83,10 @@ function drawnContent(block: AnswerBlock, printing: Printing): DataContent {
     shape,
     [lang]: { items, title },
   } = block;
-  if (shape) {
-    const [count = 0, total = 0] = items.map(({ value }) => value ?? 0);
+  const [count = 0, total = 0] = items.map(({ value }) => value ?? 0);
+  // Another site's file may give a shape that its values cannot take.
+  const isDrawable = shape === 'dots' ? Number.isInteger(total) && total > 0 : !items.every(isApart);
+  if (shape && isDrawable) {
     return {
       kind: 'drawing',
       shape,

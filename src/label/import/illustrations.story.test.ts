@@ -15,6 +15,7 @@ import { onEmpty } from '../../../test/harness/world.ts';
 import { fileRefusals, importWords as w } from './messages.ts';
 
 const blocksOn = (page) => page.root.querySelectorAll('.answer-data').map((one) => one.text);
+const overviewOn = (page) => page.root.querySelector('.dossier-overview')?.text ?? '';
 
 onEmpty(
   'an imported dossier keeps its tables, its pictures and the values that its own site counted',
@@ -46,6 +47,9 @@ onEmpty(
         const filing = await applicant.send(preview.form(w.confirm), { territory: '22' });
         assert.deepEqual(cellsOn(filing), ['Mer', '450']);
         assert.match(blocksOn(filing)[0], /Lannion 1/);
+        const written = await lead.get(`${dossier}/dossier/lecture`);
+        assert.match(overviewOn(written), /2 Entreprises/);
+        assert.equal(overviewOn(filing), overviewOn(written));
         assert.equal(picturesOn(filing).length, 2);
         assert.equal(filing.root.querySelectorAll('.answer-picture-row img').length, 1);
         for (const src of picturesOn(filing))

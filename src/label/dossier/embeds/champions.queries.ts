@@ -78,9 +78,7 @@ export async function leadersBlock(
   const texts = (lang: Lang): AnswerBlock[Lang] => ({
     title: (hasChampions ? w.title : w.funded)[lang],
     ...(hasChampions && { claim: w.claim[lang](companies.length) }),
-    caption: [isCut && w.first[lang](champions.length), isRanked && w.order[lang]]
-      .filter(Boolean)
-      .join(', '),
+    caption: [isCut && w.first[lang](champions.length), isRanked && w.order[lang]].filter(Boolean).join(', '),
     items: champions.map((one) => itemOf(one, lang)),
     definition: `${(hasChampions ? w.selected : w.listed)[lang]} ${w.method[lang]}`,
     perimeter: cohort?.owner.name ?? perimeter[lang],
