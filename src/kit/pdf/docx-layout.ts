@@ -180,7 +180,7 @@ function chapterHeading(
 
 /** Each line links to its heading. It has no page number, which Word would leave blank until the reader updates it. */
 function contentsParts(
-  { contents, cover = false, blocks, issuedBefore09 }: DocxDocument,
+  { contents, cover = false, blocks, issuedBefore09, contentsAfter }: DocxDocument,
   { deep }: DocumentColours,
 ): Paragraph[] {
   if (contents === undefined) return [];
@@ -193,7 +193,11 @@ function contentsParts(
     });
   };
   return [
-    paragraph(contents, { pageBreakBefore: cover }, { size: 27, bold: true, color: deep }),
+    paragraph(
+      contents,
+      contentsAfter ? { keepNext: true, spacing: { before: 480, after: 120 } } : { pageBreakBefore: cover },
+      { size: 27, bold: true, color: deep },
+    ),
     ...blocks.flatMap((block, rank) => (isChapter(block) ? line(block.text, rank) : [])),
   ];
 }

@@ -124,15 +124,16 @@ export class PrintedFigures {
 
   /** Its remark is then the directory's method. */
   #isCounted(figure: DepositFigure): boolean {
-    return this.#hasFullNotes && figure.definition !== undefined;
+    return this.#hasFullNotes && figure.definition !== undefined && figure.source !== null;
   }
 
-  #perimeter({ perimeter }: DepositFigure): string {
-    return this.#hasFullNotes ? withoutCodes(perimeter[this.#lang]) : perimeter[this.#lang];
+  #perimeter(figure: DepositFigure): string {
+    const perimeter = figure.perimeter[this.#lang];
+    return this.#isCounted(figure) ? withoutCodes(perimeter) : perimeter;
   }
 
   #note(figure: DepositFigure): string {
-    if (!this.#isCounted(figure) || !figure.source) return sourceText(figure);
+    if (!this.#isCounted(figure)) return sourceText(figure);
     const lang = this.#lang;
     const noted = downloadWords.countedNote[lang](figure.perimeter[lang], sourceText(figure));
     return [figure.note?.[lang], noted].filter(Boolean).join(' ');
