@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { projectFiles } from './project-files.ts';
 import { root } from './read-imports.ts';
 
-const page = 'docs/reference/identifiers.md';
+const page = 'src/identifiers.md';
 const identifier = /\b((CHP|CRD|FND|GRE|JRY|LBL)-\d+|[FJ]\d+\.\d+)\b/g;
 
 function citationsIn(file: string): string[] {
