@@ -1,10 +1,9 @@
-// Bundles benchmarks and other TypeScript scripts, so that any supported Node runs them. Packages stay in node_modules.
+// Bundles tests, benchmarks and other scripts, since Node cannot read JSX. Packages stay in node_modules.
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { build } from 'esbuild';
+import { build, stop } from 'esbuild';
 import { commonOptions, entryPoints, sourceLocations } from './bundle.mjs';
-import { tsconfigRaw } from './compile-source.mjs';
 
 const root = fileURLToPath(new URL('../', import.meta.url));
 const builds = join(root, '.cache/scripts');
@@ -23,25 +22,33 @@ export function buildFolder() {
 }
 
 /**
- * Writes each script as `NAME.js` in `folder`, with its source map, beside the files that Totem starts as a thread or a process.
- * Answers the sources read. `located` narrows the files searched for `import.meta`, which pays in a large build.
- * @type {(folder: string, scripts: Record<string, string>, located?: string[]) => Promise<string[]>}
+ * The options that write each script as `NAME.js` in `folder`, with its source map, beside the files that Totem starts as a thread or a process.
+ * @type {(folder: string, scripts: Record<string, string>) => import('esbuild').BuildOptions}
  */
-export async function buildScripts(folder, scripts, located = ['.ts', '.tsx']) {
-  const { metafile } = await build({
+export function scriptOptions(folder, scripts) {
+  return {
     ...commonOptions(root, folder),
     entryPoints: [
       ...Object.entries(scripts).map(([out, path]) => ({ in: path, out })),
       ...entryPoints.slice(1),
     ],
     packages: 'external',
-    tsconfigRaw,
-    metafile: true,
+    tsconfigRaw: {
+      compilerOptions: { jsx: 'react-jsx', jsxImportSource: 'preact', verbatimModuleSyntax: true },
+    },
     sourcemap: true,
     sourcesContent: false,
-    plugins: [plainModules, sourceLocations(root, folder, located)],
-  });
-  return Object.keys(metafile.inputs);
+    plugins: [plainModules, sourceLocations(root, folder, scriptsWithLocation())],
+  };
+}
+
+/**
+ * The files share their common code, and so its state when one process runs several.
+ * @type {(folder: string, files: Record<string, string>) => Promise<void>}
+ */
+export async function buildTests(folder, files) {
+  await build({ ...scriptOptions(folder, files), splitting: true });
+  await stop();
 }
 
 /**
@@ -50,7 +57,7 @@ export async function buildScripts(folder, scripts, located = ['.ts', '.tsx']) {
  */
 export async function buildScript(path) {
   const folder = buildFolder();
-  await buildScripts(folder, { script: path }, scriptsWithLocation());
+  await build(scriptOptions(folder, { script: path }));
   return join(folder, 'script.js');
 }
 

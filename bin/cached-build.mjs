@@ -1,10 +1,9 @@
 // Keeps the bundles of the browser's scripts in .cache/assets, each until one of its inputs changes.
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, statSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { buildSync, version } from 'esbuild';
-import { versionOf, writeAtomically } from './compile-source.mjs';
 
 /**
  * esbuild's `buildSync`, for `buildAssets`, which reads only the text of the output.
@@ -30,4 +29,23 @@ export function cachedBuild(options) {
   // A file saved during the build may have been read before the save.
   if (paths.every((path) => statSync(path).ctimeMs < began)) writeAtomically(file, JSON.stringify(built));
   return built;
+}
+
+/**
+ * Changes whenever the file is written or replaced; empty for a missing file.
+ * @type {(path: string) => string}
+ */
+function versionOf(path) {
+  const stats = statSync(path, { throwIfNoEntry: false });
+  return stats ? `${stats.ino} ${stats.size} ${stats.mtimeMs}` : '';
+}
+
+/**
+ * Another process may be reading the file.
+ * @type {(file: string, text: string) => void}
+ */
+function writeAtomically(file, text) {
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(`${file}.${process.pid}`, text);
+  renameSync(`${file}.${process.pid}`, file);
 }

@@ -12,42 +12,26 @@ const usesHost =
 
 /** Whether this test file uses a program or a font, itself or through a helper in `test/`. */
 export function usesProgramOrFont(file: string): boolean {
-  return hostUsers(file).length > 0;
-}
-
-/** Whether it does so only through helpers that end the story when their program is missing. Its first story is then enough. */
-export function isSkippedByHelpers(file: string): boolean {
-  return hostUsers(file).every((user) => user !== file && sourceOf(user).endsStory);
-}
-
-function hostUsers(file: string): string[] {
   const reached = new Set([file]);
   for (const path of reached) for (const helper of sourceOf(path).helpers) reached.add(helper);
-  return [...reached].filter((path) => sourceOf(path).usesHost);
+  return [...reached].some((path) => sourceOf(path).usesHost);
 }
 
 interface Source {
   readonly usesHost: boolean;
-  readonly endsStory: boolean;
   readonly helpers: readonly string[];
 }
 
 const sources = new Map<string, Source>();
 
 function sourceOf(path: string): Source {
-  const known = sources.get(path);
-  if (known) return known;
-  const text = readFileSync(join(root, path), 'utf8');
-  const helpers = [...text.matchAll(/from '(\.[^']+\.ts)'/g)]
-    .map(([, specifier = '']) => posix.join(posix.dirname(path), specifier))
-    .filter((one) => one.startsWith('test/') && !runnerFile.test(one) && existsSync(join(root, one)));
-  const source = {
-    usesHost: usesHost.test(text),
-    endsStory: text.includes('throw new MissingProgram'),
-    helpers,
-  };
-  sources.set(path, source);
-  return source;
+  return sources.getOrInsertComputed(path, () => {
+    const text = readFileSync(join(root, path), 'utf8');
+    const helpers = [...text.matchAll(/from '(\.[^']+\.ts)'/g)]
+      .map(([, specifier = '']) => posix.join(posix.dirname(path), specifier))
+      .filter((one) => one.startsWith('test/') && !runnerFile.test(one) && existsSync(join(root, one)));
+    return { usesHost: usesHost.test(text), helpers };
+  });
 }
 
 /** The variables of a process that finds no program but Node and, on Linux, no font. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { migrate } from '#kit/db/migrate.ts';
 import { openServer } from '#kit/db/server-source.ts';
 import { startApp } from './browser/start-app.ts';
-import type { Kind } from './kinds.ts';
+import { type Kind, stories } from './kinds.ts';
 import { analyze, freshDatabase, type PostgresServer } from './postgres/server.ts';
 
 type Variables = Record<string, string>;
@@ -33,7 +33,9 @@ async function serverVariables(kind: Kind, server: PostgresServer): Promise<Vari
   return {
     TEST_DATABASE_URL: server.url,
     ...(await once('migrated', () => migratedDatabase(server))),
-    ...(kind.server === 'required' ? { TOTEM_TEST_SERVER: await freshDatabase(server) } : {}),
+    ...(kind.server === 'required' || kind === stories
+      ? { TOTEM_TEST_SERVER: await freshDatabase(server) }
+      : {}),
   };
 }
 

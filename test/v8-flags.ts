@@ -1,8 +1,7 @@
 // V8 options that save processor time in tests. Benchmarks do not take them.
 
-/** To inline WebAssembly, V8 first counts each of its calls, which costs more than it gains. The option came with V8 13. */
-export const withoutWasmInlining: readonly string[] =
-  Number.parseInt(process.versions.v8, 10) >= 13 ? ['--no-wasm-inlining'] : [];
+/** To inline WebAssembly, V8 first counts each of its calls, which costs more than it gains. */
+export const withoutWasmInlining: readonly string[] = ['--no-wasm-inlining'];
 
 /** For a process that runs many tests. Both cores are busy, so collecting on several threads only adds work. */
 export const fewerCollections: readonly string[] = [

@@ -25,7 +25,10 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        shard: [1, 2, 3]
+        kinds:
+          - stories
+          - checks house rules node-alone embedded races upgrade commands crash
+          - first-journey browser journey smoke
     steps:
       - uses: actions/checkout@v5
         with:
@@ -46,12 +49,7 @@ jobs:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
       - run: npm ci
-      - run: npm run test:all -- --shard ${{ matrix.shard }}/3
-      - uses: actions/upload-artifact@v6
-        if: ${{ !cancelled() }}
-        with:
-          name: test-results-${{ matrix.shard }}
-          path: test-results
+      - run: npm run test:all -- ${{ matrix.kinds }}
 
   audit:
     runs-on: ubuntu-24.04

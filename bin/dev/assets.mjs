@@ -1,11 +1,6 @@
 // The browser's files for development: those of the product, each bundled again only when one of its inputs changed,
 // and a script that reloads the page.
 import { randomUUID } from 'node:crypto';
-import { statSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { build } from 'esbuild';
-import { commonOptions, sourceLocations } from '../bundle.mjs';
 import { cachedBuild } from '../cached-build.mjs';
 
 /** @typedef {import('../../src/kit/http/build-assets.ts').BuiltAssets} BuiltAssets */
@@ -13,43 +8,9 @@ import { cachedBuild } from '../cached-build.mjs';
 /** An asset like any other, so that the product needs no route for it. */
 const startIdPath = '/assets/start.txt';
 
-/** @type {(root: string, outdir: string) => () => Promise<BuiltAssets>} */
-export function createAssetBuilder(root, outdir) {
-  /** @type {{ isCurrent: () => boolean, module: typeof import('../../src/kit/http/build-assets.ts') } | null} */
-  let builder = null;
-  return async () => {
-    if (!builder?.isCurrent()) {
-      const began = Date.now();
-      const { outputFiles, metafile } = await build({
-        ...commonOptions(root, outdir),
-        entryPoints: ['src/kit/http/build-assets.ts'],
-        packages: 'external',
-        write: false,
-        metafile: true,
-        plugins: [sourceLocations(root, outdir, ['.ts'])],
-      });
-      // Node never reads a module twice from one address.
-      const file = join(outdir, `build-assets-${randomUUID()}.js`);
-      writeFileSync(file, outputFiles[0].contents);
-      builder = {
-        isCurrent: followInputs(root, metafile, began),
-        module: await import(pathToFileURL(file).href),
-      };
-    }
-    return builder.module.buildAssets(pathToFileURL(join(root, 'src/app/client.ts')), (options) =>
-      cachedBuild({ ...options, minify: false, logLevel: 'error' }),
-    );
-  };
-}
-
-/**
- * Answers a function that tells whether a build's inputs are as they were.
- * @type {(folder: string, metafile: import('esbuild').Metafile, began: number) => () => boolean}
- */
-function followInputs(folder, metafile, began) {
-  const inputs = Object.keys(metafile.inputs).map((input) => resolve(folder, input));
-  // The time of the last change of any kind: a file that is put back may keep an old modification time.
-  return () => inputs.every((path) => (statSync(path, { throwIfNoEntry: false })?.ctimeMs ?? began) < began);
+/** @type {typeof cachedBuild} */
+export function readableBuild(options) {
+  return cachedBuild({ ...options, minify: false, logLevel: 'error' });
 }
 
 /**

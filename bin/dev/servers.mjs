@@ -1,16 +1,12 @@
-// Starts, reloads and stops the server of `npm run dev`.
+// Starts and stops the server of `npm run dev`.
 import { fork } from 'node:child_process';
 import { createInterface } from 'node:readline';
-import { loaderOptions } from '../source-loader.mjs';
 
-/** A reload that hangs gives way to a new process. */
-const reloadMaxMs = 30_000;
 /** A server that hangs is killed. The database recovers from its log. */
 const stopMaxMs = 2000;
 
 /**
  * @typedef {object} Servers
- * @property {() => Promise<boolean>} reload True once the same process serves the saved code, false if it cannot.
  * @property {() => Promise<boolean>} start True once it serves, false if it ends first.
  * @property {() => Promise<void>} stop
  */
@@ -47,12 +43,7 @@ export function createServers(buildFolder, { args, env }, onExit) {
     const server = fork(new URL('server.mjs', import.meta.url), [buildFolder, ...args, ...samePort], {
       env,
       // Fewer garbage collections while the code loads.
-      execArgv: [
-        ...process.execArgv,
-        ...loaderOptions,
-        '--min-semi-space-size=64',
-        '--max-semi-space-size=64',
-      ],
+      execArgv: [...process.execArgv, '--min-semi-space-size=64', '--max-semi-space-size=64'],
       stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
     });
     running = server;
@@ -64,7 +55,6 @@ export function createServers(buildFolder, { args, env }, onExit) {
       samePort = ['--port', port];
       settle(true);
     });
-    server.on('message', () => running === server && settle(false));
     server.once('close', (code) => {
       if (running !== server) return;
       onExit(code);
@@ -72,14 +62,7 @@ export function createServers(buildFolder, { args, env }, onExit) {
     });
     return untilServing();
   };
-  const reload = async () => {
-    if (!running || !isServing) return false;
-    // A process that died meanwhile is reported by its exit.
-    running.send([...args, ...samePort], () => {});
-    const timer = setTimeout(() => settle(false), reloadMaxMs);
-    return untilServing().finally(() => clearTimeout(timer));
-  };
-  return { start, reload, stop };
+  return { start, stop };
 }
 
 /** @type {(child: Child) => boolean} */

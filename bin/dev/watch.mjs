@@ -1,93 +1,54 @@
-// Tells which files changed. System events only trigger a comparison of the folders: editors save in many ways, and
-// Node's recursive watch on Linux can lose a file that was replaced by a rename.
-import { readdirSync, watch } from 'node:fs';
+// Bundles the program for `npm run dev`, and again at each save, with esbuild's watch.
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { versionOf } from '../compile-source.mjs';
+import { context } from 'esbuild';
+import { scriptOptions } from '../build-scripts.mjs';
 
+/** The program reads many of their files without importing them: style sheets, islands, layouts and data. */
+const watchedFolders = ['src', 'migrations', 'templates', 'example', 'docs/guides'];
+/** Hidden files, editors' own files, tests, and the READMEs of the modules. */
+const ignored = /^[.#]|(~|\.(swp|tmp|test\.ts))$|^README\.md$/;
 /** Saves closer together than this count as one. */
 const quietMs = 100;
-/** Hidden files, editors' own files, and the READMEs of the modules. */
-const ignored = /^[.#]|(~|\.(swp|tmp))$|^README\.md$/;
-const testFile = /\.test\.tsx?$/;
 
 /**
- * @typedef {object} Watcher
- * @property {() => Promise<string[]>} nextChanges The paths added, changed or removed, once saves have stopped.
- * @property {() => boolean} hasChanges Whether something may have changed since then.
- * @property {() => void} requireUpdate Makes `nextChanges` answer even if nothing changed after all.
+ * Writes `start.js` in `folder`. `onBuilt` is told whether each build succeeded; esbuild prints the errors.
+ * @type {(root: string, folder: string, onBuilt: (hasSucceeded: boolean) => Promise<void>) => Promise<void>}
  */
-
-/** @type {(root: string, folders: string[], options?: { withTests?: boolean }) => Watcher} */
-export function watchFolders(root, folders, { withTests = false } = {}) {
-  /** @type {(name: string) => boolean} */
-  const isWatched = (name) => !ignored.test(name) && (withTests || !testFile.test(name));
-  /** @type {import('node:fs').FSWatcher[]} */
-  let watchers = [];
-  /** @type {number | null} */
-  let lastEventAt = null;
-  let isRequired = false;
-  let wake = () => {};
-
-  /** @type {(event: string, name: string | null) => void} */
-  const notice = (_event, name) => {
-    if (!isWatched(name ?? '')) return;
-    lastEventAt = performance.now();
-    wake();
-  };
-  /** Watches every folder anew, since some may be new or replaced, and answers each file's version. */
-  const scan = () => {
-    const before = watchers;
-    watchers = [];
-    /** @type {Map<string, string>} */
-    const versions = new Map();
-    for (const folder of folders)
-      visit(root, folder, versions, (path) => watchers.push(watch(path, notice).on('error', () => {})));
-    for (const watcher of before) watcher.close();
-    return versions;
-  };
-  const untilQuiet = async () => {
-    while (lastEventAt === null || performance.now() - lastEventAt < quietMs) {
-      await new Promise((resolve) => {
-        wake = () => resolve(null);
-        if (lastEventAt !== null) setTimeout(resolve, Math.max(1, lastEventAt + quietMs - performance.now()));
-      });
-    }
-    lastEventAt = null;
-  };
-
-  let known = scan();
-  return {
-    hasChanges: () => lastEventAt !== null,
-    requireUpdate: () => {
-      isRequired = true;
-    },
-    nextChanges: async () => {
-      for (;;) {
-        await untilQuiet();
-        const before = known;
-        known = scan();
-        const paths = new Set([...before.keys(), ...known.keys()]);
-        const changed = [...paths].filter((path) => isWatched(path) && before.get(path) !== known.get(path));
-        if (changed.length === 0 && !isRequired) continue;
-        isRequired = false;
-        return changed;
-      }
+export async function watchProgram(root, folder, onBuilt) {
+  const options = scriptOptions(folder, { start: 'src/start.ts' });
+  /** @type {import('esbuild').Plugin} */
+  const development = {
+    name: 'development',
+    setup: ({ onResolve, onLoad, onEnd }) => {
+      onResolve({ filter: /build-assets\.ts$/, namespace: 'file' }, () => ({
+        path: 'assets',
+        namespace: 'dev',
+      }));
+      onLoad({ filter: /./, namespace: 'dev' }, () => ({
+        contents: `import { buildAssets as build } from './src/kit/http/build-assets.ts';
+          import { readableBuild, withReload } from './bin/dev/assets.mjs';
+          export const buildAssets = (entry) => withReload(build(entry, readableBuild));`,
+        resolveDir: root,
+        ...pathsToWatch(root),
+      }));
+      onEnd(({ errors }) => onBuilt(errors.length === 0));
     },
   };
+  const build = await context({ ...options, sourcemap: false, plugins: [development, ...options.plugins] });
+  await build.watch({ delay: quietMs });
 }
 
-/** @type {(root: string, folder: string, versions: Map<string, string>, onFolder: (path: string) => void) => void} */
-function visit(root, folder, versions, onFolder) {
-  try {
-    onFolder(join(root, folder));
-    for (const entry of readdirSync(join(root, folder), { withFileTypes: true })) {
-      if (ignored.test(entry.name)) continue;
-      const path = `${folder}/${entry.name}`;
-      if (entry.isDirectory()) visit(root, path, versions, onFolder);
-      else versions.set(path, versionOf(join(root, path)));
-    }
-  } catch (error) {
-    // A folder may be removed while it is read.
-    if (error.code !== 'ENOENT') throw error;
-  }
+/** @type {(root: string) => { watchFiles: string[], watchDirs: string[] }} */
+function pathsToWatch(root) {
+  const tops = watchedFolders.map((folder) => join(root, folder));
+  const entries = tops
+    .flatMap((top) => readdirSync(top, { recursive: true, withFileTypes: true }))
+    .filter(({ name }) => !ignored.test(name));
+  /** @type {(entry: import('node:fs').Dirent) => string} */
+  const pathOf = ({ parentPath, name }) => join(parentPath, name);
+  return {
+    watchFiles: entries.filter((entry) => entry.isFile()).map(pathOf),
+    watchDirs: [...tops, ...entries.filter((entry) => entry.isDirectory()).map(pathOf)],
+  };
 }

@@ -1,5 +1,6 @@
 // Long lists that the replay of the stories' forms cannot build: valid ones, ranges, nested counts, and the API's.
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { z } from 'zod';
 import { seatNumbersIn } from '#council/desks/form-reading.page.ts';
 import { readJsonFields } from '#kit/api/input.ts';
@@ -15,7 +16,6 @@ import { countWork } from '../../test/harness/count-work.ts';
 import { confirmImport, judgeList } from '../../test/harness/import-steps.ts';
 import { sqlOn } from '../../test/harness/other-file.ts';
 import { onEmpty, onPeople } from '../../test/harness/world.ts';
-import { testAmongStories as test } from '../../test/plan.ts';
 
 function listOf(length: number, item: (rank: number) => string): string[] {
   return Array.from({ length }, (_, rank) => item(rank));

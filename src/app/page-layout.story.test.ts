@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { parse } from 'node-html-parser';
 import { splitScope } from '#kit/context/scope.ts';
 import { layoutFaults } from '../../test/harness/page-layout.ts';
 import { roleMandates } from '../../test/harness/role-mandates.ts';
 import { story } from '../../test/harness/world.ts';
-import { testAmongStories } from '../../test/plan.ts';
 import { routes } from './routes.ts';
 
 const pageRoutes = routes
@@ -42,7 +42,7 @@ story('every working page has the header, one row of tabs and one dark button at
   assert.ok(opened.size > 300, `${opened.size} pages`);
 });
 
-testAmongStories('a second row of tabs or a second dark button is a fault, unless it is folded', () => {
+test('a second row of tabs or a second dark button is a fault, unless it is folded', () => {
   const count = (body) => layoutFaults(parse(`<main>${body}</main>`)).length;
   const [tabs, button] = ['<ul class="view-tabs"></ul>', '<a class="button">A</a>'];
   assert.equal(count(tabs + tabs + button + button), 2);

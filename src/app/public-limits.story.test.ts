@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { formWords } from '#kit/forms/messages.ts';
 import { createRateLimits, rateLimits } from '#kit/http/rate-limits.ts';
 import { retrySentence } from '#kit/http/retry.ts';
@@ -9,7 +10,6 @@ import { sqlOn } from '../../test/harness/other-file.ts';
 import { askToBeListed } from '../../test/harness/survey-steps.ts';
 import { type SeenPage, Visitor } from '../../test/harness/visitor.ts';
 import { onEmpty, onPeople, type World } from '../../test/harness/world.ts';
-import { testAmongStories as test } from '../../test/plan.ts';
 import { createServedApp } from './app.ts';
 import { routes } from './routes.ts';
 

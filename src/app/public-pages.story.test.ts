@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { matchesRoute } from '#kit/context/public-pages.ts';
 import { mainOrganisation } from '#people/public.ts';
 import { sectionsOf } from '#site/core/menu.rules.ts';
@@ -13,7 +14,6 @@ import { sqlOn } from '../../test/harness/other-file.ts';
 import { addProspect, prospect } from '../../test/harness/prospect.ts';
 import type { Visitor } from '../../test/harness/visitor.ts';
 import { story } from '../../test/harness/world.ts';
-import { testAmongStories } from '../../test/plan.ts';
 import { publicPages } from './public-pages.ts';
 import { routes } from './routes.ts';
 
@@ -182,33 +182,30 @@ story('public pages do not name a source after its file', async (world) => {
   assert.deepEqual(naming, []);
 });
 
-testAmongStories(
-  'each public page is declared in a `public-pages.ts`, and each declared route exists',
-  () => {
-    const filesAndPersonalLinks = /\.|:(token|hash|file)|\/(images|pieces|integrer)\//;
-    const pages = routes
-      .filter(({ method, gate, open }) => method === 'GET' && gate.kind === 'public' && !open)
-      .map((route) => route.path)
-      .filter((path) => !filesAndPersonalLinks.test(path));
-    const declared = [
-      ...sectionsOf(['territory', 'programme', 'council'], true, undefined, true, true, true).map(
-        (one) => one.path,
-      ),
-      ...publicPages.flatMap((one) => one.booklets ?? []).flatMap(({ route, page }) => [route, page]),
-      ...publicPages.flatMap(({ kinds = [], largeKinds = [], fixed = [], details = [], notIndexed = [] }) => [
-        ...[...kinds, ...largeKinds].flatMap((kind) => kind.routes),
-        ...fixed.map((one) => one.path),
-        ...details,
-        ...notIndexed,
-      ]),
-    ];
-    assert.deepEqual(
-      pages.filter((path) => !declared.includes(path)),
-      [],
-    );
-    assert.deepEqual(
-      declared.filter((path) => !routes.some((route) => route.path === path)),
-      [],
-    );
-  },
-);
+test('each public page is declared in a `public-pages.ts`, and each declared route exists', () => {
+  const filesAndPersonalLinks = /\.|:(token|hash|file)|\/(images|pieces|integrer)\//;
+  const pages = routes
+    .filter(({ method, gate, open }) => method === 'GET' && gate.kind === 'public' && !open)
+    .map((route) => route.path)
+    .filter((path) => !filesAndPersonalLinks.test(path));
+  const declared = [
+    ...sectionsOf(['territory', 'programme', 'council'], true, undefined, true, true, true).map(
+      (one) => one.path,
+    ),
+    ...publicPages.flatMap((one) => one.booklets ?? []).flatMap(({ route, page }) => [route, page]),
+    ...publicPages.flatMap(({ kinds = [], largeKinds = [], fixed = [], details = [], notIndexed = [] }) => [
+      ...[...kinds, ...largeKinds].flatMap((kind) => kind.routes),
+      ...fixed.map((one) => one.path),
+      ...details,
+      ...notIndexed,
+    ]),
+  ];
+  assert.deepEqual(
+    pages.filter((path) => !declared.includes(path)),
+    [],
+  );
+  assert.deepEqual(
+    declared.filter((path) => !routes.some((route) => route.path === path)),
+    [],
+  );
+});

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { type AppParts, createApp } from '#app/app.ts';
 import { dataDeclarations } from '#app/data.ts';
 import { setUpKeys } from '#journal/checkpoints/keys.actions.ts';
@@ -10,7 +11,6 @@ import { setUpWith } from '../../test/harness/site-steps.ts';
 import { Visitor } from '../../test/harness/visitor.ts';
 import { onEmpty, onPeople } from '../../test/harness/world.ts';
 import { logo } from '../../test/journey/site.ts';
-import { testAmongStories as test } from '../../test/plan.ts';
 import { hostingWords, sayFileKinds } from './hosting.messages.ts';
 import { createHostingCheck } from './hosting-checks.ts';
 import { readCall } from './read-call.ts';

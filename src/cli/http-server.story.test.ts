@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { createServedApp } from '#app/app.ts';
 import { newSecret } from '#kit/base/ids.ts';
 import { rateLimits } from '#kit/http/rate-limits.ts';
 import type { App } from '#kit/http/request-info.ts';
 import type { Log } from '#kit/ui/handle.ts';
 import { onEmpty, type World } from '../../test/harness/world.ts';
-import { testAmongStories as test } from '../../test/plan.ts';
 import { type HttpServer, type HttpServerParts, startHttpServer } from './http-server.ts';
 import { createLog } from './log.ts';
 import { startMetrics } from './metrics.ts';

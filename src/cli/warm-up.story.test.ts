@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { setTimeout as wait } from 'node:timers/promises';
 import { createCache } from '#kit/cache/cache.ts';
 import { onPeople } from '../../test/harness/world.ts';
-import { testAmongStories as test } from '../../test/plan.ts';
 import { givingWay, startWarmUp } from './warm-up.ts';
 
 onPeople('the warm-up reads nothing while a request is being answered', async (world) => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { addFact } from '../../test/harness/fact-steps.ts';
 import { onEmpty, story, type World } from '../../test/harness/world.ts';
-import { testAmongStories as test } from '../../test/plan.ts';
 import { verifyDefinitions } from './definitions.queries.ts';
 import { isSameQuery } from './definitions.rules.ts';
 

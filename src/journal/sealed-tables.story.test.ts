@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { sql } from 'kysely';
 import { dataDeclarations } from '#app/data.ts';
 import { ok } from '#kit/base/result.ts';
 import { columnsIn, declaredReferences, declaredTables } from '#kit/context/declared-tables.ts';
 import { onEmpty, type World } from '../../test/harness/world.ts';
-import { testAmongStories as test } from '../../test/plan.ts';
 import { record } from './record.ts';
 import { declaredSeals, verifyTable } from './seals.queries.ts';
 import type { Seal } from './seals.rules.ts';

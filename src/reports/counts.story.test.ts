@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { listWords } from '#register/core/messages.ts';
 import { fundingWords } from '#register/dashboards/funding.messages.ts';
 import { remarkWords } from '#register/imports/rows.messages.ts';
@@ -13,7 +14,6 @@ import { storedRow } from '../../test/harness/stored.ts';
 import type { Visitor } from '../../test/harness/visitor.ts';
 import { filled } from '../../test/harness/wording.ts';
 import { onPeople } from '../../test/harness/world.ts';
-import { testAmongStories as test } from '../../test/plan.ts';
 import { eventItems } from './content/activity.component.ts';
 import { cohortBefore, cohortOfYear } from './content/cohorts.rules.ts';
 import { townBars } from './content/map.component.ts';

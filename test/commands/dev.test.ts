@@ -52,13 +52,6 @@ test('npm run dev serves each save to the same session, outlives errors and leav
   dev.save('migrations/9999-draft.sql', (text) => text.replace('int', 'bigint'));
   await dev.printed(restarted);
   assert.match(await read('/mon-espace?guide=office'), /saved-guide/);
-  assert.equal(dev.lines.filter((line) => restarted.test(line)).length, 2);
-
-  const lastStart = await read('/assets/start.txt');
-  dev.save('src/kit/http/messages.ts', (text) => text.replace('saved-message', 'reloaded-message'));
-  await dev.printed(/\[dev\] Reloaded/);
-  assert.match(await read('/mon-espace'), /reloaded-message/);
-  assert.notEqual(await read('/assets/start.txt'), lastStart);
 
   assert.equal(await dev.interrupt(), 0);
   assert.deepEqual(readdirSync(join(dev.folder, '.cache/dev')), ['empty']);

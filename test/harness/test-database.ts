@@ -8,7 +8,6 @@ import { migrate, migrationFiles } from '#kit/db/migrate.ts';
 import { startEngine } from '#kit/db/pglite-engine.ts';
 import { openPglite, type PgliteSource, pgliteSource } from '#kit/db/pglite-source.ts';
 import { openServer } from '#kit/db/server-source.ts';
-import { asSetUp } from '../current-test.ts';
 import { analyzeFilled, freshDatabase, postgresServer } from '../postgres/server.ts';
 import { keptIn } from './example-cache.ts';
 import { filesFolder } from './files-folder.ts';
@@ -40,7 +39,7 @@ export function testDatabase(
   load: Load,
   loaded?: () => Promise<string>,
 ): Promise<ConnectionSource> {
-  const source = opened.get(name) ?? asSetUp(() => open(load, loaded));
+  const source = opened.get(name) ?? open(load, loaded);
   opened.set(name, source);
   return source;
 }
@@ -185,13 +184,12 @@ export async function closeTestDatabases(): Promise<void> {
 export async function inSandbox<T>(
   base: ConnectionSource,
   work: (source: ConnectionSource) => Promise<T>,
-  watch = (connection: Connection): Connection => connection,
 ): Promise<T> {
   const connection = await base.acquire();
   await connection.exec('begin');
   try {
     // A copy: what a story wraps around `query` ends with the story.
-    return await work(borrowed(base, atFixedDate(watch(connection))));
+    return await work(borrowed(base, atFixedDate(connection)));
   } finally {
     await connection.exec('rollback');
     await vacuumGrownTables(connection).finally(() => base.release(connection));

@@ -1,4 +1,4 @@
-import { after, type TestContext } from 'node:test';
+import { type TestContext, test } from 'node:test';
 import { type AppParts, contextOf, createApp } from '#app/app.ts';
 import { loadExample } from '#app/example.ts';
 import { exampleId } from '#kit/base/ids.ts';
@@ -8,14 +8,14 @@ import { openDatabase } from '#kit/db/database.ts';
 import { createDiskStore } from '#kit/files/disk-store.ts';
 import { createLive } from '#kit/live/live.ts';
 import { loadPeopleExample } from '#people/example/example.ts';
-import { declareStory, type Story, storyId, testAmongStories } from '../plan.ts';
+import { afterAllFiles } from '../current-test.ts';
 import { MissingProgram } from '../programs.ts';
 import { probe } from '../write-leaks/probe.ts';
+import { probesFolder } from '../write-leaks/recorded.ts';
 import { assets } from './assets.ts';
 import { cachedExample, copyFiles } from './example-cache.ts';
 import { memoryKeyFile } from './key-file.ts';
 import { sharedData } from './shared-data.ts';
-import { StoryRecorder } from './story-recorder.ts';
 import {
   closeTestDatabases,
   inSandbox,
@@ -26,9 +26,7 @@ import {
 import { Visitor } from './visitor.ts';
 
 const landed = new Set<string>();
-const probesFile = process.env['TOTEM_TEST_PROBES'];
-const logFile = process.env['TOTEM_TEST_STORY_LOG'];
-let current: { readonly id: string; readonly recorder: StoryRecorder | null } = { id: '', recorder: null };
+let currentStory = '';
 
 /** What a story plays in: the whole program on a real database, a clock it can move, and people who visit. */
 export interface World {
@@ -46,7 +44,7 @@ export interface World {
   enter(mandate: string): Promise<Visitor>;
 }
 
-if (!process.env['TOTEM_TEST_WATCH']) after(closeTestDatabases);
+afterAllFiles.push(closeTestDatabases);
 
 type Work = (world: World) => Promise<void>;
 
@@ -58,17 +56,17 @@ const loaders = {
 
 /** A test on a migrated, empty database, rolled back at its end. */
 export function onEmpty(name: string, work: Work): void {
-  declareStory(name, (t, story) => play(t, story, 'empty', work));
+  test(name, (t) => play(t, 'empty', work));
 }
 
 /** A test where the people of the example begin with nothing, rolled back at its end. */
 export function onPeople(name: string, work: Work): void {
-  declareStory(name, (t, story) => play(t, story, 'people', work));
+  test(name, (t) => play(t, 'people', work));
 }
 
 /** A test on the Grenoble example, rolled back at its end. */
 export function story(name: string, work: Work): void {
-  declareStory(name, (t, story) => play(t, story, 'example', work));
+  test(name, (t) => play(t, 'example', work));
 }
 
 /** A story that is given the path of a file of ../shared/data, and is skipped where that file is absent. */
@@ -78,27 +76,23 @@ export function storyWithData(
   work: (world: World, path: string) => Promise<void>,
 ): void {
   const path = sharedData(file);
-  if (path === null) testAmongStories(name, { skip: `../shared/data/${file} is not here` });
+  if (path === null) test(name, { skip: `../shared/data/${file} is not here` });
   else story(name, (world) => work(world, path));
 }
 
-async function play(t: TestContext, story: Story, content: keyof typeof loaders, work: Work): Promise<void> {
+async function play(t: TestContext, content: keyof typeof loaders, work: Work): Promise<void> {
   const example = content === 'example';
   const base = await testDatabase(
     content,
     (source) => load(source, content),
     example ? exampleArchive : undefined,
   );
-  const recorder = logFile ? new StoryRecorder() : null;
-  current = { id: storyId(story), recorder };
+  currentStory = t.fullName;
   try {
-    await inSandbox(base, (source) => work(worldOn(source, { example })), recorder?.watch.bind(recorder));
+    await inSandbox(base, (source) => work(worldOn(source, { example })));
   } catch (error) {
     if (!(error instanceof MissingProgram)) throw error;
     t.skip(error.message);
-  } finally {
-    if (logFile) recorder?.appendTo(logFile, story);
-    current = { id: '', recorder: null };
   }
 }
 
@@ -155,10 +149,8 @@ export function worldOn(
   };
   const app = createApp(parts);
   const visitorOf = (app: ReturnType<typeof createApp>, parts: AppParts): Visitor => {
-    const { id, recorder } = current;
-    const visitor = new Visitor(recorder?.around(app) ?? app);
-    if (sandbox && probesFile) visitor.beforeSending = (form) => probe(probesFile, parts, source, form, id);
-    else if (sandbox && recorder) visitor.beforeSending = (form) => recorder.beforeSending(form);
+    const visitor = new Visitor(app);
+    if (sandbox && probesFolder) visitor.beforeSending = (form) => probe(parts, source, form, currentStory);
     return visitor;
   };
   const newVisitor = (): Visitor => visitorOf(app, parts);

@@ -20,7 +20,7 @@ test('the README opens with the two commands, and they exist', () => {
 
 test('.ci/run calls the README’s test command, then what it left out, and nothing else', () => {
   const commands = captures(read('.ci/run'), /^run_part '(.*)'$/gm);
-  assert.deepEqual(commands, ['npm install && npm test', 'npm run test:rest -- --share']);
+  assert.deepEqual(commands, ['npm install && npm test', 'npm run test:rest']);
 });
 
 const documents = tracked.filter((name) => name.endsWith('.md'));

@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { globSync } from 'tinyglobby';
-import { filesOf, nodeAlone, root, select } from '../kinds.ts';
-import { isSkippedByHelpers } from '../node-alone.ts';
+import { nodeAlone, root } from '../kinds.ts';
+import { select } from '../selection.ts';
 
 const texts = globSync(['src/**/*.test.ts', 'test/*/**/*.ts'], { cwd: root })
   .filter((file) => !/^test\/(harness\/pdf-text|house\/skips\.test)\.ts$/.test(file))
@@ -30,15 +30,9 @@ test('a test that reads a PDF’s text outside a story can be skipped', () => {
   );
 });
 
-test('CI’s core runs the files that use a program or a font again with Node alone', () => {
-  const files = filesOf(nodeAlone);
-  for (const args of [['--all'], ['--rest', '--share']])
-    assert.deepEqual(select(args, root).files.get(nodeAlone), files);
-  assert.ok(!nodeAlone.queued);
-  const whole = files.filter((file) => !isSkippedByHelpers(file));
-  for (const file of ['kit/pdf/letterhead', 'kit/lists/export'])
-    assert.ok(whole.includes(`src/${file}.test.ts`), file);
-  for (const file of ['council/convocations/convocation', 'app/api/v1/daily'])
-    assert.ok(files.includes(`src/${file}.story.test.ts`), file);
-  assert.ok(!files.includes('src/outreach/hubs/hubs.story.test.ts'));
+test('CI runs the files of `npm test` that use a program or a font again with Node alone', () => {
+  const files = select('rest', [nodeAlone.name], root).map(({ file }) => file);
+  for (const file of ['kit/pdf/letterhead', 'kit/lists/export', 'label/decisions/decision.story'])
+    assert.ok(files.includes(`src/${file}.test.ts`), file);
+  assert.ok(!files.includes('src/kit/base/money.test.ts'));
 });

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { test } from 'node:test';
 import { record } from '#journal/record.ts';
 import { filesSubject, verifyFiles } from '#journal/stored-files.queries.ts';
 import { verifyRecords } from '#journal/verification.queries.ts';
@@ -20,7 +21,6 @@ import { storedRow } from '../harness/stored.ts';
 import { startExternal, uploadLetter } from '../harness/support-steps.ts';
 import { blankArchive, openInThread, preparedArchive } from '../harness/test-database.ts';
 import { type World, worldOn } from '../harness/world.ts';
-import { testAmongStories as test } from '../plan.ts';
 
 /** A backup opens its own transaction, so it cannot run in a story's. */
 async function withInstance(work: (world: World, folder: string) => Promise<void>): Promise<void> {

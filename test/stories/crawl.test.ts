@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { formWords } from '#kit/forms/messages.ts';
 import { crawl } from '../journey/crawl.ts';
-import { testAmongStories as test } from '../plan.ts';
 
 test('the crawler reports dead links, refusals and the example’s text, and stays on the site', async () => {
   const links = [

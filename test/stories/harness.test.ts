@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { addressIn, languages } from '#kit/base/i18n.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { mailWords, signInWords } from '#people/core/messages.ts';
@@ -7,7 +8,6 @@ import { lastEntries, outbox, storedMail, storedRow, storedRows } from '../harne
 import { SeenPage, Visitor } from '../harness/visitor.ts';
 import { filled } from '../harness/wording.ts';
 import { onPeople } from '../harness/world.ts';
-import { testAmongStories as test } from '../plan.ts';
 
 for (const lang of languages) {
   const page = new SeenPage(422, '/sample', samplePage(lang), new Headers());

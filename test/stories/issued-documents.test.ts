@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
+import { test } from 'node:test';
 import { verifyFiles } from '#journal/stored-files.queries.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { declaredDocuments } from '#kit/context/declared-tables.ts';
@@ -13,7 +14,6 @@ import { issuedHashes, storeIssuedDocuments, withOtherSurroundings } from '../ha
 import { sqlOn } from '../harness/other-file.ts';
 import { blankArchive, openInThread } from '../harness/test-database.ts';
 import { exampleArchive, type World, worldOn } from '../harness/world.ts';
-import { testAmongStories as test } from '../plan.ts';
 
 async function downloaded(site: World, downloads: Downloads): Promise<Record<string, string>> {
   const hashes: Record<string, string> = {};

@@ -1,19 +1,14 @@
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { root } from '../kinds.ts';
 import { conflictTests, hiddenAnswers } from './exceptions.ts';
 import { publishesPaysOrMails } from './hidden-fields.ts';
 import { fewSteps, listLength } from './long-lists.ts';
-import type { Probe } from './probe.ts';
+import { recordedProbes } from './recorded.ts';
 
-const file = process.env['TOTEM_TEST_PROBES'];
-assert.ok(file, 'this test reads what the stories recorded: run `npm test -- stories`');
-const probes: Probe[] = readFileSync(file, 'utf8')
-  .trim()
-  .split('\n')
-  .map((line) => JSON.parse(line));
+const probes = recordedProbes();
 
 for (const [route, own] of Map.groupBy(probes, (probe) => probe.route)) {
   const lost = own.flatMap(({ checks }) => (checks.lostAtSignIn ? [checks.lostAtSignIn] : []));

@@ -1,4 +1,3 @@
-import { appendFileSync } from 'node:fs';
 import { TrieRouter } from 'hono/router/trie-router';
 import { type AppParts, createApp } from '#app/app.ts';
 import { routes } from '#app/routes.ts';
@@ -11,10 +10,10 @@ import { createLive } from '#kit/live/live.ts';
 import { findViewers } from '#people/public.ts';
 import { borrowed } from '../harness/test-database.ts';
 import type { SentForm } from '../harness/visitor.ts';
-import { plan } from '../plan.ts';
 import { type Changes, changesOf } from './changes.ts';
 import { checkForm, type FormChecks } from './form-checks.ts';
 import { omitHiddenFields } from './hidden-fields.ts';
+import { recordProbe, wasProbedBefore } from './recorded.ts';
 import { addStrangers, type Stranger } from './strangers.ts';
 
 /** One form that writes when its owner sends it, and what happened when others did. */
@@ -53,7 +52,7 @@ function routeOf({ url }: SentForm): { path: string; route: Route | undefined } 
 }
 
 /** Forms with the same key are tried once. Null for a form that is not tried. */
-export function formKey(form: SentForm): string | null {
+function formKey(form: SentForm): string | null {
   const { route } = routeOf(form);
   // Some routes do several things, chosen by the button pressed.
   const act = form.body
@@ -63,9 +62,8 @@ export function formKey(form: SentForm): string | null {
   return route && !route.open ? `${route.path} ${act}` : null;
 }
 
-/** Tries a form that a story is about to send, leaves the database as it was, and appends the result to `file`. */
+/** Tries a form that a story is about to send, leaves the database as it was, and records the result. */
 export async function probe(
-  file: string,
   parts: AppParts,
   source: ConnectionSource,
   form: SentForm,
@@ -73,7 +71,7 @@ export async function probe(
 ): Promise<void> {
   const { path, route } = routeOf(form);
   const key = formKey(form);
-  if (!route || !key || probed.has(key) || (plan.probedBy?.[key] ?? story) !== story) return;
+  if (!route || !key || probed.has(key) || wasProbedBefore(key, story)) return;
   // Held throughout: the story's other requests wait.
   const connection = await source.acquire();
   await connection.exec('savepoint probe');
@@ -115,8 +113,7 @@ export async function probe(
       (markup) => omitHiddenFields(send, form, markup, control),
     );
     const ownerRoles = owner.mandates.map((one) => one.role);
-    const result: Probe = { route: route.path, key, story, ownerRoles, attempts, checks };
-    appendFileSync(file, `${JSON.stringify(result)}\n`);
+    recordProbe({ route: route.path, key, story, ownerRoles, attempts, checks });
   } finally {
     await connection.exec('rollback to savepoint probe; release savepoint probe');
     source.release(connection);

@@ -1,17 +1,11 @@
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { routes } from '#app/routes.ts';
 import { openRoutes, readOnlyRoutes } from './exceptions.ts';
 import { leaksOf } from './leaks-of.ts';
-import type { Probe } from './probe.ts';
+import { recordedProbes } from './recorded.ts';
 
-const file = process.env['TOTEM_TEST_PROBES'];
-assert.ok(file, 'this test reads what the stories recorded: run `npm test -- stories`');
-const probes: Probe[] = readFileSync(file, 'utf8')
-  .trim()
-  .split('\n')
-  .map((line) => JSON.parse(line));
+const probes = recordedProbes();
 const paths = routes.filter((route) => route.method === 'POST').map((route) => route.path);
 
 for (const path of paths.filter((one) => !(one in readOnlyRoutes || one in openRoutes)))

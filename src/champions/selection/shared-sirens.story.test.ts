@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { listEntries } from '#journal/public.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { apiAs } from '../../../test/harness/api-client.ts';
@@ -8,7 +9,6 @@ import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts'
 import { territoryLead } from '../../../test/harness/territories.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
-import { testAmongStories as test } from '../../../test/plan.ts';
 import { answerTo } from '../evaluator/answer.rules.ts';
 import { readDocument } from '../evaluator/document.rules.ts';
 

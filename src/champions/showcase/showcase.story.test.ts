@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import { purchaseText } from '#register/public.ts';
 import { addFact, importFacts } from '../../../test/harness/fact-steps.ts';
@@ -6,7 +7,6 @@ import { sampleLetterhead } from '../../../test/harness/letterhead.ts';
 import { PdfDict, PdfName, readPdf } from '../../../test/harness/read-pdf.ts';
 import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { onEmpty, story } from '../../../test/harness/world.ts';
-import { testAmongStories as test } from '../../../test/plan.ts';
 import { findCohort, listCohorts } from '../cohorts/queries.ts';
 import { readChampions } from './queries.ts';
 import { sheetDocument } from './sheet.page.tsx';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { canReadPdf, pdfText } from '../../../test/harness/pdf-text.ts';
+import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
 import type { FileStore } from '../files/file-store.ts';
 import { withChartsDrawn } from './slide-charts.ts';
 import { drawSlides } from './slide-layout.ts';
@@ -54,7 +54,7 @@ test('long texts are set smaller, and stay in their place on the slide', async (
   }
 });
 
-test('a deck that an earlier release sent keeps every word', { skip: !canReadPdf() }, async () => {
+test('a deck that an earlier release sent keeps every word', { skip: withoutPdftotext }, async () => {
   const { deck, count } = olderDeck('');
   const text = pdfText(await renderSlides(deck, noFiles, new Date(0)));
   assert.equal(new Set(text.match(/Mot\d+z/g)).size, count);

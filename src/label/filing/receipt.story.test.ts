@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
+import { test } from 'node:test';
 import { verifyCheckpoint } from '#journal/checkpoints/checkpoint.queries.ts';
 import { changeKey, setUpKeys } from '#journal/checkpoints/keys.actions.ts';
 import { sha256 } from '#kit/base/ids.ts';
@@ -8,7 +9,6 @@ import { inviteLetter, letters, rehearsal, signLetter } from '../../../test/harn
 import { addTerritory, sqlOn } from '../../../test/harness/other-file.ts';
 import { attachFile } from '../../../test/harness/piece-steps.ts';
 import { story, type World } from '../../../test/harness/world.ts';
-import { testAmongStories as test } from '../../../test/plan.ts';
 import type { DepositContent } from '../model/deposit-content.rules.ts';
 
 const receipt = `${rehearsal}/depots/1/recepisse.pdf`;

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
 import { type AppParts, createApp } from '#app/app.ts';
 import { readCall } from '#cli/read-call.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
-import { testAmongStories as test } from '../../../test/plan.ts';
 import { listMandates } from '../mandates/mandates.queries.ts';
 import { listMessages } from '../outbox/queries.ts';
 import { appointAdministrator, endDemo } from './operator.actions.ts';

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { yearsOfHeading } from '#kit/imports/periods.ts';
 import { beginImport, checkColumns, confirmImport } from '../../../test/harness/import-steps.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { story } from '../../../test/harness/world.ts';
-import { testAmongStories as test } from '../../../test/plan.ts';
 import { wholeHeadcountNote } from '../figures/measured-figures.rules.ts';
 
 const list = [

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { onPeople } from '../../../test/harness/world.ts';
-import { testAmongStories as test } from '../../../test/plan.ts';
 import { parsePosition } from '../model/position.rules.ts';
 
 test('a position is read in decimal degrees, latitude first', () => {

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
+import { test } from 'node:test';
 import { gzipSync, zipSync } from 'fflate';
 import sharp from 'sharp';
 import { resizeImage } from '#kit/files/images.ts';
@@ -10,7 +11,6 @@ import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts'
 import { mergeProfiles } from '../../../test/harness/merge-steps.ts';
 import { lastEntry } from '../../../test/harness/stored.ts';
 import { onPeople } from '../../../test/harness/world.ts';
-import { testAmongStories as test } from '../../../test/plan.ts';
 import { downloadFaults, downloadRefusals, downloadWords } from './download.messages.ts';
 import { logoRefusals, logoWords, batchWords as w } from './messages.ts';
 import { actorLogos } from './queries.ts';

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { openLink } from '../../../test/harness/claim-steps.ts';
 import { decide, itemKeys, openItem, undo } from '../../../test/harness/inbox-steps.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story } from '../../../test/harness/world.ts';
-import { testAmongStories as test } from '../../../test/plan.ts';
 import { monogramOf } from './rules.ts';
 
 const drawing = (content: string): string =>

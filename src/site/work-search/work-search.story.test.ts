@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { routes } from '#app/routes.ts';
 import { addressIn } from '#kit/base/i18n.ts';
 import { matchesRoute } from '#kit/context/public-pages.ts';
@@ -9,7 +10,6 @@ import { sqlOn } from '../../../test/harness/other-file.ts';
 import { roleMandates } from '../../../test/harness/role-mandates.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, story } from '../../../test/harness/world.ts';
-import { testAmongStories } from '../../../test/plan.ts';
 import { accountActions, toolActions, toolWords } from './destinations.rules.ts';
 
 async function suggested(who: Visitor, q: string): Promise<string[]> {
@@ -139,7 +139,7 @@ story('two actions or settings never share a name', async (world) => {
   }
 });
 
-testAmongStories('each path that the search describes is a route', () => {
+test('each path that the search describes is a route', () => {
   const actions = [...Object.values(toolActions).flat(), ...accountActions];
   const paths = [
     ...Object.keys({ ...toolWords, ...toolActions }),

@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { test } from 'node:test';
 import * as fc from 'fast-check';
 import { waitAMinute } from '../../harness/publishing-steps.ts';
 import { seedsToPlay } from '../../harness/seeds.ts';
 import { onPeople, type World } from '../../harness/world.ts';
 import { readSources, root } from '../../house/read-imports.ts';
-import { testAmongStories } from '../../plan.ts';
 import { startLife } from './dues-life.ts';
 import { coveredElsewhere, moves } from './dues-writers.ts';
 import { assertWritersCovered } from './writers.ts';
@@ -29,7 +29,7 @@ function otherWriters(): string[] {
   });
 }
 
-testAmongStories('every writer of memberships has a move, or names the test that covers it', () => {
+test('every writer of memberships has a move, or names the test that covers it', () => {
   const exempted = Object.entries(coveredElsewhere).flatMap(([file, writers]) => {
     assert.ok(existsSync(join(root, file)), `${file} does not exist`);
     assert.match(readFileSync(join(root, file), 'utf8'), /membership|adherents/i, file);

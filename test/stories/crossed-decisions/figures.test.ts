@@ -1,10 +1,10 @@
 // A figure is hidden, then any writer gives it another number, and is perhaps undone. A colleague and a namesake must be untouched.
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import * as fc from 'fast-check';
 import { waitAMinute } from '../../harness/publishing-steps.ts';
 import { seedsToPlay } from '../../harness/seeds.ts';
 import { onPeople, type World } from '../../harness/world.ts';
-import { testAmongStories } from '../../plan.ts';
 import { decisions } from './figures-decisions.ts';
 import { type Life, measures, publicMarkers, startLife, teamValues, waitTwoDays } from './figures-life.ts';
 import { type Undo, withoutMove, writers } from './figures-writers.ts';
@@ -13,13 +13,12 @@ import { assertWritersCovered } from './writers.ts';
 const lives = Number(process.env['TOTEM_TEST_LIVES'] ?? 9);
 const writersPerLife = 4;
 
-testAmongStories('every writer of figures has a move, or a reason for none', () =>
+test('every writer of figures has a move, or a reason for none', () =>
   assertWritersCovered(
     /\/(acteurs|mon-entreprise|api\/v1)\/(.*\/)?(chiffres|faits|facts|faits-entreprises|indicateurs|imports|doublons|separation)(\/|$)|\/territoire\/(a-traiter|decompte|enquetes\/:id\/reponses|acteurs\/(cellules|annulation|selection\/valeur))/,
     { ...decisions, ...writers },
     withoutMove,
-  ),
-);
+  ));
 
 async function valuesOf(life: Life): Promise<string> {
   return [...new Set((await teamValues(life)).map(({ value }) => value))].sort().join();

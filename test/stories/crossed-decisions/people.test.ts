@@ -1,11 +1,11 @@
 // A decision about a contact, then a writer of letters or contacts, then perhaps the undo. A colleague and a namesake must lose nothing.
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import * as fc from 'fast-check';
 import { waitAMinute } from '../../harness/publishing-steps.ts';
 import { seedsToPlay } from '../../harness/seeds.ts';
 import { filedLetterNames } from '../../harness/signatory-steps.ts';
 import { onPeople, type World } from '../../harness/world.ts';
-import { testAmongStories } from '../../plan.ts';
 import { decisions, type Move } from './people-decisions.ts';
 import { type Life, problemsOf, startLife } from './people-life.ts';
 import { withoutMove, writers } from './people-writers.ts';
@@ -15,13 +15,12 @@ const lives = Number(process.env['TOTEM_TEST_LIVES'] ?? 6);
 const roundsPerLife = 3;
 const openings = ['remind all', 'send a PDF by the link', 'add the director’s PDF'];
 
-testAmongStories('every writer of letters and contacts has a move, or a reason for none', () =>
+test('every writer of letters and contacts has a move, or a reason for none', () =>
   assertWritersCovered(
     /\/(lettres|soutien|soutenir|contacts|personnes|rejoindre|mail-statuses|adresses-a-verifier|donnees-personnelles)(\/|$)/,
     { ...decisions, ...writers },
     withoutMove,
-  ),
-);
+  ));
 
 /** Every filed letter that no confirmation named keeps its bytes and its number. */
 async function filingProblems({ team, dossier, filed, letters }: Life): Promise<string[]> {

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { callWords } from '#funding/calls/messages.ts';
 import { mailSubjects } from '#funding/core/mail.messages.ts';
 import { type Instrument, instruments } from '#funding/model/call.rules.ts';
@@ -6,7 +7,6 @@ import { fills } from '../../harness/funding-steps.ts';
 import { committeeVotes } from '../../harness/investment-committee.ts';
 import { outbox } from '../../harness/stored.ts';
 import { onPeople, type World } from '../../harness/world.ts';
-import { testAmongStories } from '../../plan.ts';
 import { assertWritersCovered } from '../crossed-decisions/writers.ts';
 import { FormFiller } from './form-filler.ts';
 import { type AmendmentReader, type Reader, readers } from './funding/audiences.ts';
@@ -122,7 +122,7 @@ for (const instrument of instruments)
     },
   );
 
-testAmongStories('each form of a funding application is marked, or has a reason not to be', () => {
+test('each form of a funding application is marked, or has a reason not to be', () => {
   const routes = [...Object.values(formsOf('loan')), amendmentOf('loan')].map(({ route }) => `POST ${route}`);
   assertWritersCovered(/^POST \/financements\/dossiers\//, { marked: { routes } }, otherRoutes);
 });

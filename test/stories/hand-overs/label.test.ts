@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { briefingPath } from '#label/jury/session-slug.rules.ts';
 import { personalLinks } from '../../harness/convocation-steps.ts';
 import { enterExpert } from '../../harness/jury-steps.ts';
@@ -7,7 +8,6 @@ import { sendToExperts } from '../../harness/label-round.ts';
 import { pptxText } from '../../harness/pptx-text.ts';
 import { storedRow } from '../../harness/stored.ts';
 import { onPeople } from '../../harness/world.ts';
-import { testAmongStories } from '../../plan.ts';
 import { assertWritersCovered } from '../crossed-decisions/writers.ts';
 import { FormFiller } from './form-filler.ts';
 import { type Reader, readers } from './label/audiences.ts';
@@ -79,7 +79,7 @@ onPeople('each value that a team enters reaches those who need it, and no other 
   assert.ok(all.length === 0, all.join('\n'));
 });
 
-testAmongStories('each form of an application is marked, or has a reason not to be', () => {
+test('each form of an application is marked, or has a reason not to be', () => {
   const routes = Object.values(forms).map(({ route }) => `POST ${route}`);
   assertWritersCovered(/^POST \/candidatures\//, { marked: { routes } }, otherRoutes);
 });

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { fundedMissionWords } from '#funding/awards/missions.messages.ts';
 import { missionSurveyWords } from '#outreach/mission-survey/messages.ts';
 import { winnerWords } from '#outreach/winners/messages.ts';
@@ -16,7 +17,6 @@ import {
 import { applyFor, decide, emailOf, openPlaceCall } from '../../harness/place-steps.ts';
 import type { StoredMail } from '../../harness/stored.ts';
 import { onEmpty, type World } from '../../harness/world.ts';
-import { testAmongStories } from '../../plan.ts';
 import { assertWritersCovered } from '../crossed-decisions/writers.ts';
 import { FormFiller } from './form-filler.ts';
 import { handOverFaults } from './marks.ts';
@@ -107,7 +107,7 @@ onEmpty(
   },
 );
 
-testAmongStories('each form of a mission is marked, or has a reason not to be', () => {
+test('each form of a mission is marked, or has a reason not to be', () => {
   const routes = Object.values(forms).map(({ route }) => `POST ${route}`);
   assertWritersCovered(
     /^POST \/international\/(nouvelle-mission|missions\/)/,

@@ -1,10 +1,10 @@
 // Random lives of requests for a letter: the list, the counts, the reminders, the public page, the note and the dossier agree.
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import * as fc from 'fast-check';
 import { waitAMinute } from '../../harness/publishing-steps.ts';
 import { seedsToPlay } from '../../harness/seeds.ts';
 import { onPeople, type World } from '../../harness/world.ts';
-import { testAmongStories } from '../../plan.ts';
 import { assertWritersCovered } from '../crossed-decisions/writers.ts';
 import { checkReaders, startLife } from './life.ts';
 import { checkReminders, moves, teamRoute } from './moves.ts';
@@ -12,7 +12,7 @@ import { checkReminders, moves, teamRoute } from './moves.ts';
 const lives = Number(process.env['TOTEM_TEST_LIVES'] ?? 4);
 const movesPerLife = 12;
 
-testAmongStories('every writer of a request has a move, or a reason for none', () =>
+test('every writer of a request has a move, or a reason for none', () =>
   assertWritersCovered(/\/(lettres|soutenir)(\/|$)/, moves, {
     [teamRoute]: 'It starts a request, as the table does',
     [`${teamRoute}/relance`]: 'It is tried after the moves',
@@ -21,8 +21,7 @@ testAmongStories('every writer of a request has a move, or a reason for none', (
     [`${teamRoute}/modele`]: 'It changes no request',
     [`${teamRoute}/:id/effacement`]: 'An erased signatory’s letter keeps its state',
     'POST /lettres/:token/lien': 'No life outlasts a link: see requests.story.test.ts',
-  }),
-);
+  }));
 
 async function live(world: World, seed: number): Promise<void> {
   const numbers = await fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 200 });

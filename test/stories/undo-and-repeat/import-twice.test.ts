@@ -3,18 +3,10 @@ import assert from 'node:assert/strict';
 import { seedsToPlay } from '../../harness/seeds.ts';
 import { outbox } from '../../harness/stored.ts';
 import { onEmpty, onPeople, type World } from '../../harness/world.ts';
-import { testAmongStories } from '../../plan.ts';
-import { repeatedElsewhere } from './covered-elsewhere.ts';
 import { differences, History, type Import, linesOf, type Subject, tryOut } from './subject.ts';
 import { subjects } from './subjects.ts';
-import { assertCovered, importWriters } from './writers.ts';
 
 const lives = Number(process.env['TOTEM_TEST_LIVES'] ?? 1);
-
-testAmongStories('every route and action that imports is played, or names its test', () => {
-  const imports = Object.values(subjects).flatMap((subject) => Object.values(subject.imports));
-  assertCovered(importWriters(), imports, repeatedElsewhere);
-});
 
 function problemsOf<Life>(
   base: World,

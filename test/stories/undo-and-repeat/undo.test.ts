@@ -2,8 +2,6 @@
 import assert from 'node:assert/strict';
 import { seedsToPlay } from '../../harness/seeds.ts';
 import { onEmpty, onPeople, type World } from '../../harness/world.ts';
-import { testAmongStories } from '../../plan.ts';
-import { undoneElsewhere } from './covered-elsewhere.ts';
 import {
   type Action,
   differences,
@@ -15,14 +13,8 @@ import {
   tryOut,
 } from './subject.ts';
 import { subjects } from './subjects.ts';
-import { assertCovered, undoWriters } from './writers.ts';
 
 const lives = Number(process.env['TOTEM_TEST_LIVES'] ?? 1);
-
-testAmongStories('every route and action that undoes or restores is played, or names its test', () => {
-  const actions = Object.values(subjects).flatMap((subject) => Object.values(subject.actions));
-  assertCovered(undoWriters(), actions, undoneElsewhere);
-});
 
 function shuffled(names: readonly string[], draw: Pick): string[] {
   const left = [...names];

@@ -13,13 +13,9 @@ export type Exemption = readonly [file: string, test: string, ...writers: string
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');
 const postPaths = (): string[] => routes.filter(({ method }) => method === 'POST').map(({ path }) => path);
 
-/** The buttons that the stories press, as `path act`. */
-function routeActions(act: RegExp): string[] {
-  const paths = new Set(postPaths());
-  return Object.keys(JSON.parse(read('test/form-senders.json')).senders).filter((key) => {
-    const [path, value] = key.split(' ');
-    return paths.has(path) && act.test(value);
-  });
+/** `buttons` are those that the stories press, as `path act`. */
+function routeActions(buttons: readonly string[], act: RegExp): string[] {
+  return buttons.filter((button) => act.test(button.split(' ')[1]));
 }
 
 /** They also reveal the actions of a route that has neither a telling path nor an `act` field. */
@@ -32,20 +28,20 @@ function journalKinds(ending: RegExp): string[] {
   );
 }
 
-export function undoWriters(): string[] {
+export function undoWriters(buttons: readonly string[]): string[] {
   const path =
     /\/(annulation|restaurer|restauration|retablissement|separation|reouvertures?|republier|reactivation|retrait-refus|contrepassation)\b/;
   return [
     ...postPaths().filter((one) => path.test(one)),
-    ...routeActions(/^(undo|restore|reopen|reouverture|separate)/),
+    ...routeActions(buttons, /^(undo|restore|reopen|reouverture|separate)/),
     ...journalKinds(/[._](undone|restored|unmerged|separated)$/),
   ];
 }
 
-export function importWriters(): string[] {
+export function importWriters(buttons: readonly string[]): string[] {
   return [
     ...postPaths().filter((one) => /\/(imports?|word|releves\/depot|contours|fichier)(\/|$)/.test(one)),
-    ...routeActions(/^import/),
+    ...routeActions(buttons, /^import/),
     ...journalKinds(/[._]imported$|^import\.applied$/),
   ];
 }

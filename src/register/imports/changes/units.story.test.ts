@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { checkColumns, confirmImport, sendOwnFile } from '../../../../test/harness/import-steps.ts';
 import { proposedList } from '../../../../test/harness/proposed-list.ts';
 import { onPeople } from '../../../../test/harness/world.ts';
-import { testAmongStories } from '../../../../test/plan.ts';
 
 const list = (heading, ...amounts) =>
   [
@@ -50,7 +50,7 @@ onPeople('rounds of a few euros wait for their unit', async (world) => {
   assert.ok(isAsked(await sendOwnFile(lead, rounds)));
 });
 
-testAmongStories('only implausible amounts are asked about', async () => {
+test('only implausible amounts are asked about', async () => {
   const powerOf = async (heading, ...amounts) =>
     (await proposedList(list(heading, ...amounts))).review.choices.columns[1]?.power;
   assert.equal(await powerOf('Fonds levés 2025 (€)', '0,5', '12', '1700'), null);

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { saveForm } from '../../../../test/harness/actor-steps.ts';
 import { apiAs } from '../../../../test/harness/api-client.ts';
 import { checkColumns, confirmImport, sendOwnFile } from '../../../../test/harness/import-steps.ts';
@@ -6,7 +7,6 @@ import { previewed, undo } from '../../../../test/harness/list-versions.ts';
 import { proposedList } from '../../../../test/harness/proposed-list.ts';
 import { applyPreview, uploadPeople } from '../../../../test/harness/subscriber-steps.ts';
 import { onPeople, type World } from '../../../../test/harness/world.ts';
-import { testAmongStories } from '../../../../test/plan.ts';
 import { importPermissions, registerPermissions } from '../../core/permissions.ts';
 import { ownColumns } from '../../fields/queries.ts';
 import { memberWords } from '../../memberships/messages.ts';
@@ -180,7 +180,7 @@ onPeople(
   },
 );
 
-testAmongStories('a list that gives no dues keeps its private columns', async () => {
+test('a list that gives no dues keeps its private columns', async () => {
   for (const file of [
     'Nom;Adhérent;Date d’adhésion;Statut;Montant\nArvelle;oui;14/01/2021;En attente;500\nCorvane;non;;Validé;',
     'Name;Team members;Amount received\nArvelle;4;500000\nCorvane;12;2000000',
@@ -190,13 +190,13 @@ testAmongStories('a list that gives no dues keeps its private columns', async ()
     assert.deepEqual(new Set((await proposedList(file)).fields), new Set(['name', 'private']));
 });
 
-testAmongStories('the dues of a long list are proposed as memberships', async () => {
+test('the dues of a long list are proposed as memberships', async () => {
   const rows = Array.from({ length: 5_001 }, (_, rank) => `Société ${rank};150`);
   const { fields, review } = await proposedList(['Nom;Cotisation 2026', ...rows].join('\n'));
   assert.deepEqual([fields, review.faults], [['name', 'dues:dues'], []]);
 });
 
-testAmongStories('whoever may import organisations may record dues', () => {
+test('whoever may import organisations may record dues', () => {
   for (const role of importPermissions['import.keep'])
     assert.ok(registerPermissions['actor.edit'].includes(role));
 });

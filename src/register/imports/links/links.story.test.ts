@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
 import { parse } from 'csv-parse/sync';
 import { checkColumns, confirmImport, sendOwnFile } from '../../../../test/harness/import-steps.ts';
 import { importLines, observed, storedLinks } from '../../../../test/harness/link-steps.ts';
@@ -9,7 +10,6 @@ import { sharedData } from '../../../../test/harness/shared-data.ts';
 import { storedRow, storedRows } from '../../../../test/harness/stored.ts';
 import { rowsOf, save } from '../../../../test/harness/table-steps.ts';
 import { onPeople, type World } from '../../../../test/harness/world.ts';
-import { testAmongStories } from '../../../../test/plan.ts';
 import { importedLinkWords } from './messages.ts';
 
 const january = [
@@ -166,5 +166,5 @@ async function importLaureates(world: World, path: string): Promise<void> {
 
 const laureates = sharedData('ilab_laureats/ilab_mention_grenoble.csv');
 const title = 'the unedited i-Lab file keeps its research units, and adds no link the second time';
-if (laureates === null) testAmongStories(title, { skip: '../shared/data/ilab_laureats is not here' });
+if (laureates === null) test(title, { skip: '../shared/data/ilab_laureats is not here' });
 else onPeople(title, (world) => importLaureates(world, laureates));

@@ -1,0 +1,67 @@
+// The fixed lists of test files. A line that ends with a slash or a dash stands for every file that starts with it.
+
+/** The stories of `npm test`: a main path of each module, on the embedded database. */
+export const quickStories: readonly string[] = [
+  'src/app/api/v1/actors.story.test.ts',
+  'src/app/data.story.test.ts',
+  'src/champions/showcase/showcase.story.test.ts',
+  'src/cli/commands/register-import.story.test.ts',
+  'src/company/people/people.story.test.ts',
+  'src/council/deliberations/deliberation.story.test.ts',
+  'src/council/votes/secrecy.story.test.ts',
+  'src/events/invitations/invitations.story.test.ts',
+  'src/evidence/evidence.story.test.ts',
+  'src/funding/payments/bank.story.test.ts',
+  'src/intake/letters/letters.story.test.ts',
+  'src/journal/journal.story.test.ts',
+  'src/jury/setup/ready-grid.story.test.ts',
+  'src/kit/db/schema-files.story.test.ts',
+  'src/label/decisions/decision.story.test.ts',
+  'src/network/national/network.story.test.ts',
+  'src/opendata/opendata.story.test.ts',
+  'src/outreach/hubs/hubs.story.test.ts',
+  'src/people/mandates/mandates.story.test.ts',
+  'src/people/sign-in/sign-in.story.test.ts',
+  'src/proof/thread/thread.story.test.ts',
+  'src/register/editing/editing.story.test.ts',
+  'src/register/imports/import.story.test.ts',
+  'src/reports/once-public.story.test.ts',
+  'src/results/programme/programme.story.test.ts',
+  'src/sirene/directory/search.story.test.ts',
+  'src/site/site.story.test.ts',
+];
+
+/** The stories of what differs between the two databases: the drivers, long transactions, backups and the text search. */
+export const embeddedStories: readonly string[] = [
+  'src/cli/',
+  'src/kit/db/',
+  'src/kit/jobs/',
+  'src/register/imports/long-import.story.test.ts',
+  'src/sirene/stock/import.story.test.ts',
+  'src/site/posts/',
+  'test/stories/backup-files.test.ts',
+];
+
+/** Left to `npm run test:all`, so that `.ci/run` ends within an hour. */
+export const slowFiles: readonly string[] = [
+  // The oldest and the newest release stay, and the oldest goes through every migration.
+  'test/upgrade/bd009a60-',
+  'test/upgrade/27228120-',
+  'test/upgrade/b8768ae6-',
+  'test/upgrade/d53429cc-',
+  'test/upgrade/99730aa7-',
+  'test/upgrade/7153cd828-',
+  'test/upgrade/dca61ab00-',
+  'test/upgrade/c2007be21-',
+  'test/upgrade/texts.test.ts',
+  'test/journey/own-territory.test.ts',
+  'test/browser/webkit-and-firefox.test.ts',
+  'test/commands/automatic-backups.test.ts',
+  'test/commands/backup.test.ts',
+  'test/commands/backup-manual.test.ts',
+  'test/commands/restore-small-server.test.ts',
+];
+
+export function isListed(list: readonly string[], file: string): boolean {
+  return list.some((start) => file.startsWith(start));
+}
