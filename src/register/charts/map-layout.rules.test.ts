@@ -10,7 +10,7 @@ import { layoutOf } from './map-layout.rules.ts';
 import { placeDiscs } from './map-marks.rules.ts';
 import { overlap } from './placement.rules.ts';
 
-function viewsFor(counts: Readonly<Record<string, number>>): MapView[] {
+function viewsFor(counts: Readonly<Record<string, number>>, perimeter: string[] = []): MapView[] {
   return viewsOf(
     perimeterOf(Object.keys(counts)).flatMap((code) => {
       const point = communePoint(code);
@@ -19,7 +19,7 @@ function viewsFor(counts: Readonly<Record<string, number>>): MapView[] {
         name: communeName(code) ?? code,
         epci: epciOf(code),
         shape: null,
-        inPerimeter: false,
+        inPerimeter: perimeter.includes(code),
       };
       return point ? [{ ...facts, ...point, listed: counts[code] ?? 0 }] : [];
     }),
@@ -37,6 +37,17 @@ test('distant actors get their own maps, and the territory keeps its scale', () 
     ['Finistère', null, 'La Réunion'],
   );
   assert.deepEqual(views[0], viewsFor({ '29019': 9 })[0]);
+});
+
+test('a company outside the perimeter does not widen the extent of the territory', () => {
+  const grenoble = perimeterOf(['38185']);
+  const [alone] = viewsFor({ '38185': 9 }, grenoble);
+  const [withCrolles, overseas] = viewsFor({ '38185': 9, '38140': 1, '97411': 1 }, grenoble).filter(
+    (view) => view.name,
+  );
+  assert.ok(alone.extent.length > 0 && withCrolles.communes.length > alone.communes.length);
+  assert.equal(withCrolles.extent.length, alone.extent.length);
+  assert.deepEqual(overseas.extent, []);
 });
 
 test('each map names its communes, without overlap, with a true scale and a locator', () => {

@@ -29,7 +29,7 @@ export interface MapView {
   readonly name: string | null;
   readonly bounds: Bounds;
   readonly communes: readonly DrawnCommune[];
-  /** The rough extent of the communes that have no contour. */
+  /** The rough extent of the territory's communes that have no contour. Without a perimeter, they all count. */
   readonly extent: readonly Ring[];
 }
 
@@ -59,13 +59,14 @@ export function viewsOf(communes: readonly PlacedCommune[]): MapView[] {
   const others = [...areas]
     .filter(([area]) => area !== home || near.length < around.length)
     .sort(([a], [b]) => Number(b === home) - Number(a === home) || a.localeCompare(b));
-  return [viewOf(home, near), ...others.map(([area, all]) => viewOf(area, all))];
+  const hasPerimeter = anchor.inPerimeter;
+  return [viewOf(home, near, hasPerimeter), ...others.map(([area, all]) => viewOf(area, all, hasPerimeter))];
 }
 
 const views = recentResults<MapView>(32);
 
 /** The same object as long as only the numbers of actors change: its extent and its backdrop are costly. */
-function viewOf(area: string, communes: readonly PlacedCommune[]): MapView {
+function viewOf(area: string, communes: readonly PlacedCommune[], hasPerimeter: boolean): MapView {
   const departments = [
     ...new Set(communes.toSorted((a, b) => b.listed - a.listed).map((one) => departmentOf(one.code))),
   ];
@@ -75,16 +76,22 @@ function viewOf(area: string, communes: readonly PlacedCommune[]): MapView {
   const key = JSON.stringify([
     area,
     name,
+    hasPerimeter,
     drawn.map((one) => (one.contourSet ? { ...one, shape: null } : one)),
   ]);
-  return views(key, () => framed(area, name, drawn));
+  return views(key, () => framed(area, name, drawn, hasPerimeter));
 }
 
-function framed(area: string, name: string, communes: readonly DrawnCommune[]): MapView {
+function framed(
+  area: string,
+  name: string,
+  communes: readonly DrawnCommune[],
+  hasPerimeter: boolean,
+): MapView {
   const [west, south, east, north] = boundsOf(communes.map((one) => one.centre));
   if (area === mainland && kilometresBetween([west, south], [east, north]) > regionKilometres)
     return { area, name: null, bounds: franceBounds, communes, extent: [] };
-  const extent = extentOf(area, communes);
+  const extent = extentOf(area, hasPerimeter ? communes.filter((one) => one.inPerimeter) : communes);
   const tight = boundsOf([
     ...communes.flatMap((one) => one.shape?.flat(2) ?? [one.centre]),
     ...extent.flat(),
