@@ -116,7 +116,7 @@ export function championsFinding(
       },
       caveat: joinCaveats(
         largestPartCaveat([...own, ...others], sum) ??
-          largestPartCaveat(own, { fr: 'de leur part', en: 'their share' }),
+          largestPartCaveat(own, { fr: 'de leur total', en: 'their total' }),
         known < companies.length && coverage,
       ),
       note: directoryNote(

@@ -15,6 +15,7 @@ import {
   summaryIn,
 } from '#register/public.ts';
 import { championFigures } from '../../dossier/embeds/champions.rules.ts';
+import { withoutCodes } from '../../model/overview.rules.ts';
 
 export interface Proposal {
   readonly key: string;
@@ -141,14 +142,14 @@ export function figuresProposal(
 ): Proposal[] {
   const [first] = figures;
   if (!first) return [];
-  const items = figures.slice(0, figuresMax);
+  const items = figures.slice(0, figuresMax).map((one) => ({ ...one, note: withoutCodes(one.note) }));
   const isCount = first.label.startsWith('Nombre ') && /\d\s\p{Ll}/u.test(first.value);
   const cited = sources.filter((source) =>
     items.some(({ note }) => note.endsWith(source.split(' ', 1)[0] ?? '')),
   );
   const slide: Slide = {
     kind: 'figures',
-    title: isCount ? `Le territoire compte ${first.value}` : `${first.label}\u00a0: ${first.value}`,
+    title: isCount ? `L’écosystème compte ${first.value}` : `${first.label}\u00a0: ${first.value}`,
     items,
     source: cited.map((source) => source.split('\n', 1)[0]).join(' '),
   };
