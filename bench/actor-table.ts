@@ -18,7 +18,7 @@ import { createDiskStore } from '#kit/files/disk-store.ts';
 import { gatherAssets } from '#kit/http/assets.ts';
 import { createLive } from '#kit/live/live.ts';
 import { loadPeopleExample } from '#people/example/example.ts';
-import type { GridAnswer, GridRow } from '#register/table/grid.rules.ts';
+import type { GridAnswer, GridRow } from '#register/team-table/table/grid.rules.ts';
 import { cellsNow } from '../test/harness/table-steps.ts';
 import { Visitor } from '../test/harness/visitor.ts';
 import { freshDatabase, postgresServer } from '../test/postgres/server.ts';

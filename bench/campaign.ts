@@ -1,6 +1,6 @@
 // How much ordinary pages slow down while a survey's mail is queued (target: 5). Option: CONTACTS (2000).
 import assert from 'node:assert/strict';
-import { invitationWords } from '#register/survey/messages.ts';
+import { invitationWords } from '#register/for-companies/survey/messages.ts';
 import { startApp } from '../test/browser/start-app.ts';
 import { checkColumns, confirmImport, sendOwnFile } from '../test/harness/import-steps.ts';
 import { createSurvey } from '../test/harness/survey-steps.ts';

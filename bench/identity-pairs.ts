@@ -1,9 +1,9 @@
 // Scores the rule of identity on labelled pairs of companies.
 import { readFileSync } from 'node:fs';
 import { parse } from 'csv-parse/sync';
-import { compareIdentities, type Identity, identityOf } from '#register/actors/identity.rules.ts';
-import { readPlace } from '#register/actors/read-place.rules.ts';
-import { SiteBearers } from '#register/actors/site-bearers.rules.ts';
+import { compareIdentities, type Identity, identityOf } from '#register/actors/actors/identity.rules.ts';
+import { readPlace } from '#register/actors/actors/read-place.rules.ts';
+import { SiteBearers } from '#register/actors/actors/site-bearers.rules.ts';
 
 type PairRow = Readonly<Record<string, string>>;
 

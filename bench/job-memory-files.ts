@@ -1,6 +1,6 @@
 // The files that the memory benchmark sends, besides the list of companies.
 import { toCsv } from '#kit/formats/csv.ts';
-import { frenchCommunes } from '#register/places/communes.rules.ts';
+import { frenchCommunes } from '#register/actors/places/communes.rules.ts';
 import { nameOf } from './import-file.ts';
 
 /** One funding round for each of the first companies of `companiesFile`. */

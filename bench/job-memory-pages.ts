@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import sharp from 'sharp';
-import { tableWords } from '#register/table/messages.ts';
+import { tableWords } from '#register/team-table/table/messages.ts';
 import { editWords } from '#reports/editing/messages.ts';
 import { criteriaFields, writeRules } from '../test/harness/champions-steps.ts';
 import { browserHeaders, type Visitor } from '../test/harness/visitor.ts';

@@ -3,7 +3,7 @@ import { parse } from 'csv-parse/sync';
 import { sql } from 'kysely';
 import { type CopyCell, copyInto, copyLine } from '#kit/db/bulk-copy.ts';
 import { type Database, type Tx, transact } from '#kit/db/database.ts';
-import { communeName, perimeterOf } from '#register/places/epci.rules.ts';
+import { communeName, perimeterOf } from '#register/actors/places/epci.rules.ts';
 import { sharedData } from '../test/harness/shared-data.ts';
 
 interface ExampleActor {

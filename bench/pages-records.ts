@@ -6,7 +6,7 @@ import { rehearsalIbans } from '#funding/example/example.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { externalWords } from '#label/external/messages.ts';
 import { outsideVoteWords } from '#label/team/outside-vote.messages.ts';
-import { invitationWords } from '#register/survey/messages.ts';
+import { invitationWords } from '#register/for-companies/survey/messages.ts';
 import { saveForm } from '../test/harness/actor-steps.ts';
 import { camt053 } from '../test/harness/bank-statement.ts';
 import { linkTo, press, upload } from '../test/harness/bank-steps.ts';

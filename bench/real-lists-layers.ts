@@ -1,8 +1,8 @@
 // How many of a territory's companies get a proposed layer, and how many of a model-labelled sample get the right one.
 import { createHash } from 'node:crypto';
 import { parse } from 'csv-parse/sync';
-import { completionPath } from '#register/core/table-selection.rules.ts';
-import { layerWords } from '#register/settings/layers.messages.ts';
+import { completionPath } from '#register/actors/core/table-selection.rules.ts';
+import { layerWords } from '#register/observatory/settings/layers.messages.ts';
 import { saveForm } from '../test/harness/actor-steps.ts';
 import type { Visitor } from '../test/harness/visitor.ts';
 import { letters } from './real-lists-expected.ts';

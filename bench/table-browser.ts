@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { waitingCountsPath } from '#kit/http/workspace.ts';
-import type { GridAnswer, GridBlock } from '#register/table/grid.rules.ts';
+import type { GridAnswer, GridBlock } from '#register/team-table/table/grid.rules.ts';
 import { launchChromium } from '../test/browser/chromium.ts';
 import { freshDatabase, postgresServer } from '../test/postgres/server.ts';
 import { median } from './load.ts';

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { editorFrame, mainOnlyHeader, withoutTable } from '#kit/lists/names.ts';
-import type { GridAnswer, GridBlock } from '#register/table/grid.rules.ts';
+import type { GridAnswer, GridBlock } from '#register/team-table/table/grid.rules.ts';
 import { freshDatabase, postgresServer } from '../test/postgres/server.ts';
 import { median } from './load.ts';
 import { timed } from './peer-side.ts';

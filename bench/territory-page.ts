@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { findingWords } from '#register/findings/messages.ts';
+import { findingWords } from '#register/observatory/findings/messages.ts';
 import { findingsPath } from '#register/public.ts';
 import { beginImport } from '../test/harness/import-steps.ts';
 import { sharedData } from '../test/harness/shared-data.ts';

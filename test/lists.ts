@@ -23,7 +23,7 @@ export const quickStories: readonly string[] = [
   'src/people/mandates/mandates.story.test.ts',
   'src/people/sign-in/sign-in.story.test.ts',
   'src/proof/thread/thread.story.test.ts',
-  'src/register/editing/editing.story.test.ts',
+  'src/register/team-table/editing/editing.story.test.ts',
   'src/register/imports/import.story.test.ts',
   'src/reports/once-public.story.test.ts',
   'src/results/programme/programme.story.test.ts',

@@ -47,7 +47,7 @@ import { comingMissions } from '#outreach/parts.tsx';
 import { isLocalRequest } from '#people/core/demo.rules.ts';
 import type { IdentityProvider } from '#people/oidc/provider.rules.ts';
 import { findViewers } from '#people/public.ts';
-import { teamViews } from '#register/saved-views/list-views.page.ts';
+import { teamViews } from '#register/team-table/saved-views/list-views.page.ts';
 import type { OnlineRegister } from '#sirene/public.ts';
 import { LinksTo } from '#site/core/links.component.tsx';
 import { createViewCounter, type ViewCounter } from '#site/page-views/counter.rules.ts';

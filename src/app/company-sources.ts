@@ -5,16 +5,16 @@ import { nationalCallItems } from '#network/from-office/company.component.ts';
 import { placeItems } from '#outreach/review/company.page.ts';
 import { missionItems } from '#outreach/review/trips.page.ts';
 import { championItems } from '#proof/credentials/company.component.ts';
-import { introductionItems } from '#register/introductions/company.component.ts';
-import { duesItems } from '#register/joining/company.component.ts';
-import { waitingIntroductionItems } from '#register/monthly-mail/introductions.component.ts';
-import type { MonthlySources } from '#register/monthly-mail/rules.ts';
-import { needItems } from '#register/needs/company.component.ts';
-import { ownPageItems } from '#register/own-page/company.component.ts';
-import { gapItems } from '#register/own-page/gaps.component.ts';
-import { viewItems } from '#register/page-views/company.component.tsx';
+import { introductionItems } from '#register/for-companies/introductions/company.component.ts';
+import { duesItems } from '#register/for-companies/joining/company.component.ts';
+import { waitingIntroductionItems } from '#register/for-companies/monthly-mail/introductions.component.ts';
+import type { MonthlySources } from '#register/for-companies/monthly-mail/rules.ts';
+import { needItems } from '#register/for-companies/needs/company.component.ts';
+import { ownPageItems } from '#register/for-companies/own-page/company.component.ts';
+import { gapItems } from '#register/for-companies/own-page/gaps.component.ts';
+import { viewItems } from '#register/for-companies/page-views/company.component.tsx';
+import { surveyItems } from '#register/for-companies/survey/company.component.ts';
 import type { CompanySource } from '#register/public.ts';
-import { surveyItems } from '#register/survey/company.component.ts';
 
 /** What each module shows on a company's first page. Lines without a deadline keep this order. */
 export const companySources: readonly CompanySource[] = [

@@ -3,7 +3,7 @@ import { sql } from 'kysely';
 import { loadExampleYear } from '#app/example-year/example.ts';
 import { columnsIn, declaredTables, referencesIn } from '#kit/context/declared-tables.ts';
 import { erasureOrder } from '#people/privacy/removal.writes.ts';
-import { declaredFiles } from '#register/download/declared.page.ts';
+import { declaredFiles } from '#register/directory/download/declared.page.ts';
 import { columnsOf, declarationFaults } from '../../test/harness/catalogue.ts';
 import { sqlOn } from '../../test/harness/other-file.ts';
 import { onEmpty, story } from '../../test/harness/world.ts';

@@ -9,12 +9,12 @@ import { loadNetworkExample } from '#network/example/example.ts';
 import { loadCallExample } from '#outreach/example/call.example.ts';
 import { loadOutreachExample } from '#outreach/example/example.ts';
 import { loadPeopleExample } from '#people/example/example.ts';
-import { loadRegisterExample } from '#register/example/actors.example.ts';
-import { loadCompaniesExample } from '#register/example/companies.example.ts';
-import { loadContoursExample } from '#register/example/contours.example.ts';
-import { loadFiguresExample } from '#register/example/figures.example.ts';
-import { keepExampleFindings } from '#register/example/findings.example.ts';
-import { loadLogosExample } from '#register/logos/logos.example.ts';
+import { loadLogosExample } from '#register/actors/logos/logos.example.ts';
+import { loadRegisterExample } from '#register/directory/example/actors.example.ts';
+import { loadCompaniesExample } from '#register/directory/example/companies.example.ts';
+import { loadContoursExample } from '#register/directory/example/contours.example.ts';
+import { loadFiguresExample } from '#register/directory/example/figures.example.ts';
+import { keepExampleFindings } from '#register/directory/example/findings.example.ts';
 import { loadSiteExample } from '#site/example/example.ts';
 
 /** A part of the example: loads its rows through the journal, and does nothing when they are already there. */

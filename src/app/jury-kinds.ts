@@ -2,7 +2,7 @@ import { grantCalls } from '#funding/decisions/ranking.page.tsx';
 import type { CallKind, MeetingKind } from '#jury/public.ts';
 import { labelSessions } from '#label/committee/meeting.page.ts';
 import { placeCalls } from '#outreach/review/jury.page.ts';
-import { addNamedActor } from '#register/editing/actions.ts';
+import { addNamedActor } from '#register/team-table/editing/actions.ts';
 
 /** The kinds of call that a jury scores. */
 export const juryCallKinds: readonly CallKind[] = [grantCalls, placeCalls(addNamedActor)];

@@ -24,14 +24,17 @@ import { declaredRetention } from '#people/privacy/expiry.actions.ts';
 import { mandatesInForce } from '#people/public.ts';
 import { webhooksTask } from '#people/webhooks/tasks.ts';
 import { credentialsTask } from '#proof/credentials/tasks.ts';
-import { discoveryTask } from '#register/discovery/tasks.ts';
-import { followUpsTask } from '#register/follow-ups/tasks.ts';
-import { followedSearchesTask } from '#register/following/tasks.ts';
-import { introductionsTask, unansweredIntroductionsTask } from '#register/introductions/tasks.ts';
-import { duesRemindersTask, membershipsTask } from '#register/memberships/tasks.ts';
-import { monthlyMailTask } from '#register/monthly-mail/tasks.ts';
-import { needsTask } from '#register/needs/tasks.ts';
-import { claimContactsTask } from '#register/updates/tasks.ts';
+import { claimContactsTask } from '#register/actors/updates/tasks.ts';
+import { followedSearchesTask } from '#register/community/following/tasks.ts';
+import { duesRemindersTask, membershipsTask } from '#register/community/memberships/tasks.ts';
+import { followUpsTask } from '#register/directory/follow-ups/tasks.ts';
+import {
+  introductionsTask,
+  unansweredIntroductionsTask,
+} from '#register/for-companies/introductions/tasks.ts';
+import { monthlyMailTask } from '#register/for-companies/monthly-mail/tasks.ts';
+import { needsTask } from '#register/for-companies/needs/tasks.ts';
+import { discoveryTask } from '#register/imports/discovery/tasks.ts';
 import { siteState } from '#site/core/site.queries.ts';
 import { healthTasks } from '#site/health/tasks.ts';
 import { mailingLookOf } from '#site/news-mail/cards.component.ts';

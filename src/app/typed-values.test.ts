@@ -19,8 +19,8 @@ import { shownValue } from '#kit/questionnaire/reading/shown.ts';
 import { ambiguityIn } from '#kit/tables/ambiguity.ts';
 import { exportedFigure, figureText, type SaidFigure } from '#label/dossier/figures/figure.component.tsx';
 import { measureIn } from '#label/model/call-content.rules.ts';
-import { readMoney, typedIn } from '#register/company-facts/read-fact.rules.ts';
-import { readNumber } from '#register/figures/read-number.rules.ts';
+import { readMoney, typedIn } from '#register/actors/company-facts/read-fact.rules.ts';
+import { readNumber } from '#register/actors/figures/read-number.rules.ts';
 
 const langs = fc.constantFrom<Lang>('fr', 'en');
 const wholes = fc.integer({ min: 1, max: 9 }).chain((size) => fc.integer({ min: 1, max: 10 ** size - 1 }));

@@ -14,7 +14,7 @@ import {
   contactVersions,
   factVersions,
   membershipVersions,
-} from '#register/workspace/versions.queries.ts';
+} from '#register/directory/workspace/versions.queries.ts';
 
 /** In the viewer's territory, if they have one. */
 async function scoped(ctx: Ctx, { acting }: Viewer): Promise<Ctx> {

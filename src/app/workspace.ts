@@ -31,7 +31,7 @@ import { webhookWorkspace } from '#people/webhooks/endpoints.page.tsx';
 import { teamChanges } from '#people/workspace/changes.queries.ts';
 import type { MandateHome } from '#people/workspace/home.component.ts';
 import { workspace as people } from '#people/workspace/tools.page.ts';
-import { workspace as register } from '#register/workspace/page.ts';
+import { workspace as register } from '#register/directory/workspace/page.ts';
 import { workspace as reports } from '#reports/editing/overview.page.tsx';
 import { workspace as guides } from '#site/guides/guides.page.tsx';
 import { healthWorkspace } from '#site/health/workspace.page.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
 import { journalHead } from '#journal/public.ts';
-import { invitationWords } from '#register/survey/messages.ts';
+import { invitationWords } from '#register/for-companies/survey/messages.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
 import {
   companiesTab,

@@ -10,7 +10,7 @@ import {
   loadColumns,
   loadIndexes,
   loadTable,
-} from '#register/table/values/warm-up.queries.ts';
+} from '#register/team-table/table/values/warm-up.queries.ts';
 import type { HttpServer } from './http-server.ts';
 
 /** A step starts only after so long without a request. A browser's requests for one page follow each other more closely. */

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { correctionWords } from '#evidence/corrections/messages.ts';
-import { followUpCounts } from '#register/introductions/funnel.queries.ts';
-import { askForOutcomes } from '#register/introductions/outcome-mail.actions.ts';
-import { requestWords, showWords } from '#register/introductions/request.messages.ts';
+import { followUpCounts } from '#register/for-companies/introductions/funnel.queries.ts';
+import { askForOutcomes } from '#register/for-companies/introductions/outcome-mail.actions.ts';
+import { requestWords, showWords } from '#register/for-companies/introductions/request.messages.ts';
 import { fills } from '../../test/harness/funding-steps.ts';
 import { investor, mailedLink } from '../../test/harness/introduction-steps.ts';
 import { addCompany, bookMeeting, linksIn, lisbon, mailsOf } from '../../test/harness/mission-steps.ts';

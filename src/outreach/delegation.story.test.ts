@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { attachmentWords } from '#kit/questionnaire/attachments.messages.ts';
-import { requestWords } from '#register/introductions/request.messages.ts';
-import { claimWords } from '#register/updates/claims.messages.ts';
+import { claimWords } from '#register/actors/updates/claims.messages.ts';
+import { requestWords } from '#register/for-companies/introductions/request.messages.ts';
 import { settingsWords } from '#site/settings/messages.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
 import { apiAs } from '../../test/harness/api-client.ts';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { countHolders } from '#people/public.ts';
-import { companySideWords, requestWords } from '#register/introductions/request.messages.ts';
-import { submissionWords } from '#register/submissions/messages.ts';
+import { companySideWords, requestWords } from '#register/for-companies/introductions/request.messages.ts';
+import { submissionWords } from '#register/for-companies/submissions/messages.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
 import { companyWithManager } from '../../test/harness/company-steps.ts';
 import { investor, mailedLink } from '../../test/harness/introduction-steps.ts';

@@ -4,39 +4,37 @@ export { readWebsite } from '#kit/base/web-address.ts';
 export { isOrdered, meets } from '#kit/fields/condition.ts';
 export type { CellValue } from '#kit/fields/field.ts';
 export { nameKey } from '#sirene/public.ts';
-export { someLackAccess } from './access/offer.queries.ts';
-export { type ActorProfile, findActor, findActors } from './actors/actor.queries.ts';
-export { kindOf, sectorsOf, summaryIn } from './actors/display.rules.ts';
-export { askWhichName, nameSettler } from './actors/doubtful-names.rules.ts';
+export { type ActorProfile, findActor, findActors } from './actors/actors/actor.queries.ts';
+export { kindOf, sectorsOf, summaryIn } from './actors/actors/display.rules.ts';
+export { askWhichName, nameSettler } from './actors/actors/doubtful-names.rules.ts';
 export {
   type ActorFinder,
   actorFinder,
   namedActors,
   publicActorFinder,
   slugFinder,
-} from './actors/finder.queries.ts';
-export { formerNames } from './actors/former-names.queries.ts';
-export { readSiren } from './actors/identifier.rules.ts';
+} from './actors/actors/finder.queries.ts';
+export { formerNames } from './actors/actors/former-names.queries.ts';
+export { readSiren } from './actors/actors/identifier.rules.ts';
 export {
   compareOrganisations,
   compareOrganisationsInTown,
   identityOfName,
   isSameOrganisation,
-} from './actors/identity.rules.ts';
-export { actorNames, actorSirens, holderOf, survivorOf } from './actors/lookup.queries.ts';
-export { ActorIndex, slugInLink } from './actors/name-index.rules.ts';
-export { readPlace } from './actors/read-place.rules.ts';
-export { type SirenHolder, sharedSirenHolders } from './actors/shared-sirens.queries.ts';
-export { mainTown } from './case/town.queries.ts';
+} from './actors/actors/identity.rules.ts';
+export { actorNames, actorSirens, holderOf, survivorOf } from './actors/actors/lookup.queries.ts';
+export { ActorIndex, slugInLink } from './actors/actors/name-index.rules.ts';
+export { readPlace } from './actors/actors/read-place.rules.ts';
+export { type SirenHolder, sharedSirenHolders } from './actors/actors/shared-sirens.queries.ts';
 export {
   comparedSince,
   type Employer,
   type Headcount,
   headcountOn,
   type ListedEmployer,
-} from './change/headcounts.rules.ts';
-export type { PublishedHeadcount, PublishedJobs } from './change/published-jobs.rules.ts';
-export { formerlyListed, publicEmployers } from './change/queries.ts';
+} from './actors/change/headcounts.rules.ts';
+export type { PublishedHeadcount, PublishedJobs } from './actors/change/published-jobs.rules.ts';
+export { formerlyListed, publicEmployers } from './actors/change/queries.ts';
 export {
   addLevels,
   type ChangeLine,
@@ -51,7 +49,7 @@ export {
   splitOf,
   type Tally,
   tallyOf,
-} from './change/split.rules.ts';
+} from './actors/change/split.rules.ts';
 export {
   changePartNames,
   levelCoverage,
@@ -60,43 +58,8 @@ export {
   percentDone,
   signedText,
   verdictText,
-} from './change/text.rules.ts';
-export { hasTimeLeft, type Verdict, verdictOn } from './change/verdict.rules.ts';
-export { franceLayout } from './charts/france.rules.ts';
-export {
-  applicantsOf,
-  companiesById,
-  companiesOf,
-  companiesOfApplicants,
-  findCompany,
-} from './companies/company.queries.ts';
-export {
-  type CompanyItem,
-  type CompanyReader,
-  type CompanySource,
-  type CompanyVisit,
-  companyHomePath,
-  companyParameter,
-  companyPath,
-  companyPermissions,
-  type ListedCompany,
-  type MailedSource,
-  type OwnCompany,
-} from './companies/company.rules.ts';
-export { companyAddressees, readPeople } from './companies/people.queries.ts';
-export { type CompanyPerson, personName } from './companies/people.rules.ts';
-export { type PresentCompany, presentCompanies } from './companies/present.queries.ts';
-export {
-  applyingCompany,
-  companyVisit,
-  companyVisits,
-  type OwnDetails,
-  ownDetails,
-} from './companies/reader.queries.ts';
-export { representativeOf } from './companies/representative.queries.ts';
-export { accessRequestsOf, findLinkHolder, type LinkHolder } from './companies/requests.queries.ts';
-export { joinPath } from './companies/settings.rules.ts';
-export { companySiret, registrationCountry, siretFacts } from './companies/siret.queries.ts';
+} from './actors/change/text.rules.ts';
+export { hasTimeLeft, type Verdict, verdictOn } from './actors/change/verdict.rules.ts';
 export {
   type Confidentiality,
   companiesWithPublicFacts,
@@ -108,29 +71,26 @@ export {
   selectableAmong,
   selectableCompanies,
   youngestCompanies,
-} from './company-facts/facts.queries.ts';
-export { otherPlaces, readPresentations } from './completion/queries.ts';
-export { completionAddress, type PresentationGap, presentationGaps } from './completion/rules.ts';
-export { subscribedAmong } from './contacts/subscribed.queries.ts';
-export type { Actor, ActorName, ActorRelation, FactSource, Mark } from './core/actor.rules.ts';
-export { cachedForActors } from './core/cache.queries.ts';
-export { closedAmong } from './core/closure.queries.ts';
-export { closureWords, isClosedOn } from './core/closure.rules.ts';
-export { type Counting, countingChoices } from './core/counting.rules.ts';
-export { placeText } from './core/country.rules.ts';
-export { surveyLinkKind } from './core/link-kinds.rules.ts';
-export { directorySize, hasListed, listedRows } from './core/listed.queries.ts';
-export { registerPermissions } from './core/permissions.ts';
-export { byProperty } from './core/plain-fields.rules.ts';
-export { publicSource, sourceName } from './core/source-name.rules.ts';
+} from './actors/company-facts/facts.queries.ts';
+export type { Actor, ActorName, ActorRelation, FactSource, Mark } from './actors/core/actor.rules.ts';
+export { cachedForActors } from './actors/core/cache.queries.ts';
+export { closedAmong } from './actors/core/closure.queries.ts';
+export { closureWords, isClosedOn } from './actors/core/closure.rules.ts';
+export { type Counting, countingChoices } from './actors/core/counting.rules.ts';
+export { placeText } from './actors/core/country.rules.ts';
+export { surveyLinkKind } from './actors/core/link-kinds.rules.ts';
+export { directorySize, hasListed, listedRows } from './actors/core/listed.queries.ts';
+export { registerPermissions } from './actors/core/permissions.ts';
+export { byProperty } from './actors/core/plain-fields.rules.ts';
+export { publicSource, sourceName } from './actors/core/source-name.rules.ts';
 export {
   championPickPath,
   delegatePickPath,
   invitationPickPath,
   type TableSelection,
-} from './core/table-selection.rules.ts';
-export { actorOwner } from './core/territory.queries.ts';
-export { unknownSizeKind } from './core/unknown-size.rules.ts';
+} from './actors/core/table-selection.rules.ts';
+export { actorOwner } from './actors/core/territory.queries.ts';
+export { unknownSizeKind } from './actors/core/unknown-size.rules.ts';
 export {
   codesOf,
   type Domain,
@@ -140,32 +100,14 @@ export {
   type Layer,
   layers,
   relationTypes,
-} from './core/vocabulary.rules.ts';
-export { type DirectoryRow, publicDirectory } from './dashboards/directory.queries.ts';
-export { hasPublicRounds, periodRounds } from './dashboards/funding.queries.ts';
-export { fundingOf } from './dashboards/funding.rules.ts';
-export { keyTotals } from './dashboards/key-totals.queries.ts';
-export { readObservatory } from './dashboards/observatory/queries.ts';
-export { observatoryPath } from './dashboards/observatory/rules.ts';
-export { countedCompaniesPath, territoryTotalPath } from './dashboards/request.rules.ts';
-export { publicSupportLinks } from './dashboards/support-links.queries.ts';
-export { listedTerms, localTerms } from './dashboards/terms.queries.ts';
-export { figureTotals, latestTotals } from './dashboards/totals.queries.ts';
-export {
-  foundingDates,
-  type RegisterTotal,
-  type RegisterYear,
-  registerYear,
-} from './dashboards/year.queries.ts';
-export { type BlockChoice, type DirectoryBlock, findingPrefix } from './data-blocks/rules.ts';
-export type { FindCohorts } from './directory/marks.rules.ts';
-export { listDuplicates } from './duplicates/pairs.queries.ts';
-export { confidentialColumns } from './fields/confidential-answers.queries.ts';
-export { shippedField } from './fields/describe.rules.ts';
-export type { Field, StoredActor } from './fields/field.rules.ts';
-export { actorFields } from './fields/queries.ts';
-export type { YearBracket } from './figure-data/bracket.rules.ts';
-export { noFacts } from './figure-data/count-once.rules.ts';
+} from './actors/core/vocabulary.rules.ts';
+export { listDuplicates } from './actors/duplicates/pairs.queries.ts';
+export { confidentialColumns } from './actors/fields/confidential-answers.queries.ts';
+export { shippedField } from './actors/fields/describe.rules.ts';
+export type { Field, StoredActor } from './actors/fields/field.rules.ts';
+export { actorFields } from './actors/fields/queries.ts';
+export type { YearBracket } from './actors/figures/data/bracket.rules.ts';
+export { noFacts } from './actors/figures/data/count-once.rules.ts';
 export {
   type Company,
   type CompanyFact,
@@ -178,11 +120,11 @@ export {
   isYearly,
   isYearTotal,
   lacksAmount,
-} from './figure-data/fact.rules.ts';
-export { factText } from './figure-data/fact-text.rules.ts';
-export { type FactsWithWords, raisedToDate, raisedToDateCode } from './figure-data/figures.rules.ts';
-export { headcountIn, headcountText } from './figure-data/headcount-choice.rules.ts';
-export { latestHeadcount } from './figure-data/latest-headcount.rules.ts';
+} from './actors/figures/data/fact.rules.ts';
+export { factText } from './actors/figures/data/fact-text.rules.ts';
+export { type FactsWithWords, raisedToDate, raisedToDateCode } from './actors/figures/data/figures.rules.ts';
+export { headcountIn, headcountText } from './actors/figures/data/headcount-choice.rules.ts';
+export { latestHeadcount } from './actors/figures/data/latest-headcount.rules.ts';
 export {
   receivedFacts,
   type SharedFact,
@@ -193,8 +135,8 @@ export {
   sharedTotal,
   sharedTotalShape,
   withReceivedTotal,
-} from './figure-data/shared-fact.rules.ts';
-export type { Stage } from './figure-data/stage.rules.ts';
+} from './actors/figures/data/shared-fact.rules.ts';
+export type { Stage } from './actors/figures/data/stage.rules.ts';
 export {
   currentFact,
   isStale,
@@ -202,19 +144,19 @@ export {
   openOffices,
   totalOf,
   totalRaised,
-} from './figure-data/summary.rules.ts';
-export { actorFigures, portraitFigures } from './figures/figures.queries.ts';
-export { coversEnough, isHeadline } from './figures/headline.rules.ts';
-export { totalledIndicators } from './figures/indicators.queries.ts';
-export { ageDetail, ageText, type LatestTotal, latestWords } from './figures/latest.rules.ts';
-export { isPartialTotal, lowerBoundWords } from './figures/lower-bounds.rules.ts';
+} from './actors/figures/data/summary.rules.ts';
+export { actorFigures, portraitFigures } from './actors/figures/figures.queries.ts';
+export { coversEnough, isHeadline } from './actors/figures/headline.rules.ts';
+export { totalledIndicators } from './actors/figures/indicators.queries.ts';
+export { ageDetail, ageText, type LatestTotal, latestWords } from './actors/figures/latest.rules.ts';
+export { isPartialTotal, lowerBoundWords } from './actors/figures/lower-bounds.rules.ts';
 export {
   countStartups,
   type DirectoryMeasure,
   measuredActors,
   measureTerritory,
   slugsBasedHere,
-} from './figures/measure.queries.ts';
+} from './actors/figures/measure.queries.ts';
 export {
   countsAsCompany,
   isActiveOn,
@@ -225,41 +167,26 @@ export {
   measuredDay,
   type Standing,
   standingOf,
-} from './figures/measure.rules.ts';
-export { standingFinder } from './figures/standings.queries.ts';
-export { territoryWords } from './figures/territory-definitions.rules.ts';
-export { perimeterName } from './figures/territory-totals.rules.ts';
-export { asMinimum, latestTotal, sumSaid, sumShort, sumText, widelyKnown } from './figures/totals.rules.ts';
-export { type Finding, inBoth, sentenceOf } from './finding-model/finding.rules.ts';
+} from './actors/figures/measure.rules.ts';
+export { standingFinder } from './actors/figures/standings.queries.ts';
+export { territoryWords } from './actors/figures/territory-definitions.rules.ts';
+export { perimeterName } from './actors/figures/territory-totals.rules.ts';
 export {
-  datedSource,
-  dotsOf,
-  dotsText,
-  itemsOf as findingItems,
-  noteText,
-  remarkText,
-} from './finding-model/shown.rules.ts';
-export { findingsPath, publicFindingPath } from './findings/kept.rules.ts';
-export { directoryChain } from './findings/proposals.queries.ts';
-export { keptFinding, keptFindings } from './findings/queries.ts';
-export { languageOf } from './imports/proposals/summaries.rules.ts';
-export {
-  acceptedIntroductions,
-  introductionYear,
-  missionIntroductions,
-} from './introductions/funnel.queries.ts';
-export { type FindMissions, requestPath as introductionRequestPath } from './introductions/rules.ts';
-export { countMeetingVisitors } from './introductions/shows.queries.ts';
-export { brochureLetterhead, withDefaultLogo } from './logos/letterhead.queries.ts';
-export { actorLogos, logoBytes } from './logos/queries.ts';
-export { logoPath, monogramOf, type StoredLogo } from './logos/rules.ts';
-export { isMemberAddress } from './memberships/member-address.queries.ts';
-export { membershipFields, membershipYear } from './memberships/queries.ts';
-export { figureSaid } from './model/figure.rules.ts';
-export { type ActorFilters, type ActorRequest, addressOf, everyActor } from './model/filters.rules.ts';
-export { periodSaid } from './model/indicator.rules.ts';
-export { localActors } from './model/local-filter.rules.ts';
-export { untilText } from './need-data/cells.rules.ts';
+  asMinimum,
+  latestTotal,
+  sumSaid,
+  sumShort,
+  sumText,
+  widelyKnown,
+} from './actors/figures/totals.rules.ts';
+export { brochureLetterhead, withDefaultLogo } from './actors/logos/letterhead.queries.ts';
+export { actorLogos, logoBytes } from './actors/logos/queries.ts';
+export { logoPath, monogramOf, type StoredLogo } from './actors/logos/rules.ts';
+export { figureSaid } from './actors/model/figure.rules.ts';
+export { type ActorFilters, type ActorRequest, addressOf, everyActor } from './actors/model/filters.rules.ts';
+export { periodSaid } from './actors/model/indicator.rules.ts';
+export { localActors } from './actors/model/local-filter.rules.ts';
+export { untilText } from './actors/needs/cells.rules.ts';
 export {
   type Need,
   type NeedKind,
@@ -268,45 +195,32 @@ export {
   needLabels,
   needText,
   type StoredNeed,
-} from './need-data/need.rules.ts';
-export { publicPurchases } from './need-data/purchase.queries.ts';
-export { type Purchase, purchaseText } from './need-data/purchase.rules.ts';
-export { publicNeeds } from './need-data/queries.ts';
-export { changedAnswers, companyTexts, missingAnswers } from './own-page/answers.queries.ts';
+} from './actors/needs/need.rules.ts';
+export { publicPurchases } from './actors/needs/purchase.queries.ts';
+export { type Purchase, purchaseText } from './actors/needs/purchase.rules.ts';
+export { publicNeeds } from './actors/needs/queries.ts';
+export { territoryAbroad } from './actors/places/abroad.queries.ts';
+export type { PlaceAbroad } from './actors/places/abroad.rules.ts';
+export { listBuildings } from './actors/places/buildings.queries.ts';
+export { everyEpci, findEpci } from './actors/places/epci.rules.ts';
+export { gazetteerCredit } from './actors/places/gazetteer.rules.ts';
 export {
-  type LinkedApplication,
-  type ProfileOffer,
-  readProfileOffer,
-} from './own-page/application.queries.ts';
-export { readOwnAdditions } from './own-page/queries.ts';
-export type { OwnCorrection } from './own-page/rules.ts';
-export { countsViews, viewsByMonth, viewsByPage } from './page-views/queries.ts';
-export type { CountedViews } from './page-views/rules.ts';
-export {
-  askedEntries,
-  type HistoryEntry,
-  type HistorySubject,
-  withOlderEntries,
-} from './panel/history.rules.ts';
-export { withoutConsentAmong } from './persons/list.queries.ts';
-export type { Registrants } from './persons/queries.ts';
-export { territoryAbroad } from './places/abroad.queries.ts';
-export type { PlaceAbroad } from './places/abroad.rules.ts';
-export { listBuildings } from './places/buildings.queries.ts';
-export { everyEpci, findEpci } from './places/epci.rules.ts';
-export { gazetteerCredit } from './places/gazetteer.rules.ts';
-export { type CountedPerimeter, inhabitantsOf, perimeterOf, townSide } from './places/in-perimeter.rules.ts';
-export { countedPerimeter, inPlaces } from './places/local-rows.queries.ts';
-export { cityName } from './places/major-cities.rules.ts';
-export { departmentOf, outlinesCredit } from './places/outlines.rules.ts';
-export { territoryPerimeter } from './places/perimeter.queries.ts';
+  type CountedPerimeter,
+  inhabitantsOf,
+  perimeterOf,
+  townSide,
+} from './actors/places/in-perimeter.rules.ts';
+export { countedPerimeter, inPlaces } from './actors/places/local-rows.queries.ts';
+export { cityName } from './actors/places/major-cities.rules.ts';
+export { departmentOf, outlinesCredit } from './actors/places/outlines.rules.ts';
+export { territoryPerimeter } from './actors/places/perimeter.queries.ts';
 export {
   type PerimeterRefusal,
   parsePerimeter,
   perimeterHint,
   perimeterRefusals,
   perimeterText,
-} from './places/perimeter.rules.ts';
+} from './actors/places/perimeter.rules.ts';
 export {
   findTerritory,
   type NamedTerritory,
@@ -314,8 +228,99 @@ export {
   placeOf,
   type TerritoryKind,
   territoriesNamed,
-} from './places/territory-codes.rules.ts';
-export { pointAbroad } from './places/world-cities.rules.ts';
+} from './actors/places/territory-codes.rules.ts';
+export { pointAbroad } from './actors/places/world-cities.rules.ts';
+export { searchDirectory } from './actors/search/directory-search.queries.ts';
+export {
+  needFilterNames,
+  readFilterWords,
+  sectorFilterNames,
+  townFilterNames,
+} from './actors/search/filter-words.rules.ts';
+export { type ActorCounts, countActors } from './actors/search/filters.queries.ts';
+export {
+  documentOf,
+  indexDocuments,
+  type Matches,
+  type SearchedItem,
+  searchItems,
+  searchRanks,
+} from './actors/search/index/list-search.rules.ts';
+export { hasMatch } from './actors/search/index/marks.rules.ts';
+export { createSearchIndex, type SearchIndex } from './actors/search/index/search-index.rules.ts';
+export { publicTags } from './actors/search/index/tags.queries.ts';
+export { rootOf } from './actors/search/index/word-forms.rules.ts';
+export { type SoughtTerm, soughtTerms } from './actors/search/index/wordings.rules.ts';
+export {
+  type ActorList,
+  actorStages,
+  listActors,
+  listedActors,
+  pageSize as actorsPerPage,
+} from './actors/search/list.queries.ts';
+export { isClaimConfirmed } from './actors/updates/claimants.queries.ts';
+export { addressFaults } from './actors/updates/claims.rules.ts';
+export { findClaim } from './actors/updates/corrections.queries.ts';
+export {
+  applicantsOf,
+  companiesById,
+  companiesOf,
+  companiesOfApplicants,
+  findCompany,
+} from './community/companies/company.queries.ts';
+export {
+  type CompanyItem,
+  type CompanyReader,
+  type CompanySource,
+  type CompanyVisit,
+  companyHomePath,
+  companyParameter,
+  companyPath,
+  companyPermissions,
+  type ListedCompany,
+  type MailedSource,
+  type OwnCompany,
+} from './community/companies/company.rules.ts';
+export { companyAddressees, readPeople } from './community/companies/people.queries.ts';
+export { type CompanyPerson, personName } from './community/companies/people.rules.ts';
+export { type PresentCompany, presentCompanies } from './community/companies/present.queries.ts';
+export {
+  applyingCompany,
+  companyVisit,
+  companyVisits,
+  type OwnDetails,
+  ownDetails,
+} from './community/companies/reader.queries.ts';
+export { representativeOf } from './community/companies/representative.queries.ts';
+export { accessRequestsOf, findLinkHolder, type LinkHolder } from './community/companies/requests.queries.ts';
+export { joinPath } from './community/companies/settings.rules.ts';
+export { companySiret, registrationCountry, siretFacts } from './community/companies/siret.queries.ts';
+export { subscribedAmong } from './community/contacts/subscribed.queries.ts';
+export { isMemberAddress } from './community/memberships/member-address.queries.ts';
+export { membershipFields, membershipYear } from './community/memberships/queries.ts';
+export { namedCompanies } from './community/shortlist-links/companies.queries.ts';
+export { readShortlist } from './community/shortlist-links/queries.ts';
+export { bookletPath, companiesIn, shortlistPath, withCompanies } from './community/shortlist-links/rules.ts';
+export { countSubscribers, isSubscriber } from './community/subscribers/counts.queries.ts';
+export { readRemovedConsents, territoriesTakingSubscribers } from './community/subscribers/queries.ts';
+export type { SubscriberValues } from './community/subscribers/rules.ts';
+export {
+  consentWording,
+  subscribePath,
+  subscribersSubject,
+  subscribeTopic,
+} from './community/subscribers/rules.ts';
+export { mainTown } from './directory/case/town.queries.ts';
+export { type BlockChoice, type DirectoryBlock, findingPrefix } from './directory/data-blocks/rules.ts';
+export type { FindCohorts } from './directory/directory/marks.rules.ts';
+export {
+  askedEntries,
+  type HistoryEntry,
+  type HistorySubject,
+  withOlderEntries,
+} from './directory/panel/history.rules.ts';
+export { withoutConsentAmong } from './directory/persons/list.queries.ts';
+export type { Registrants } from './directory/persons/queries.ts';
 export {
   growthOf,
   growthText,
@@ -330,50 +335,65 @@ export {
   type YearTotal,
   yearText,
   yearTotals,
-} from './profile/company-figures.rules.ts';
-export { actorEntry } from './profile/entry.rules.ts';
-export { searchDirectory } from './search/directory-search.queries.ts';
+} from './directory/profile/company-figures.rules.ts';
+export { actorEntry } from './directory/profile/entry.rules.ts';
+export { someLackAccess } from './for-companies/access/offer.queries.ts';
 export {
-  needFilterNames,
-  readFilterWords,
-  sectorFilterNames,
-  townFilterNames,
-} from './search/filter-words.rules.ts';
-export { type ActorCounts, countActors } from './search/filters.queries.ts';
+  acceptedIntroductions,
+  introductionYear,
+  missionIntroductions,
+} from './for-companies/introductions/funnel.queries.ts';
 export {
-  type ActorList,
-  actorStages,
-  listActors,
-  listedActors,
-  pageSize as actorsPerPage,
-} from './search/list.queries.ts';
+  type FindMissions,
+  requestPath as introductionRequestPath,
+} from './for-companies/introductions/rules.ts';
+export { countMeetingVisitors } from './for-companies/introductions/shows.queries.ts';
+export { changedAnswers, companyTexts, missingAnswers } from './for-companies/own-page/answers.queries.ts';
 export {
-  documentOf,
-  indexDocuments,
-  type Matches,
-  type SearchedItem,
-  searchItems,
-  searchRanks,
-} from './search-index/list-search.rules.ts';
-export { hasMatch } from './search-index/marks.rules.ts';
-export { createSearchIndex, type SearchIndex } from './search-index/search-index.rules.ts';
-export { publicTags } from './search-index/tags.queries.ts';
-export { rootOf } from './search-index/word-forms.rules.ts';
-export { type SoughtTerm, soughtTerms } from './search-index/wordings.rules.ts';
-export { abroadRefusals, abroadWords, readTerritoryAbroad } from './settings/abroad.rules.ts';
-export { namedCompanies } from './shortlist-links/companies.queries.ts';
-export { readShortlist } from './shortlist-links/queries.ts';
-export { bookletPath, companiesIn, shortlistPath, withCompanies } from './shortlist-links/rules.ts';
-export { countSubscribers, isSubscriber } from './subscribers/counts.queries.ts';
-export { readRemovedConsents, territoriesTakingSubscribers } from './subscribers/queries.ts';
-export type { SubscriberValues } from './subscribers/rules.ts';
-export { consentWording, subscribePath, subscribersSubject, subscribeTopic } from './subscribers/rules.ts';
-export { campaignPath, surveysPath } from './survey/campaign.rules.ts';
-export { openSurveysOf } from './survey/company.queries.ts';
-export { readCampaigns } from './survey/queries.ts';
-export type { Campaign } from './survey/questions.rules.ts';
-export { type SurveyResults, surveyResults } from './survey/results.queries.ts';
-export { columnValues } from './table/values/queries.ts';
-export { isClaimConfirmed } from './updates/claimants.queries.ts';
-export { addressFaults } from './updates/claims.rules.ts';
-export { findClaim } from './updates/corrections.queries.ts';
+  type LinkedApplication,
+  type ProfileOffer,
+  readProfileOffer,
+} from './for-companies/own-page/application.queries.ts';
+export { readOwnAdditions } from './for-companies/own-page/queries.ts';
+export type { OwnCorrection } from './for-companies/own-page/rules.ts';
+export { countsViews, viewsByMonth, viewsByPage } from './for-companies/page-views/queries.ts';
+export type { CountedViews } from './for-companies/page-views/rules.ts';
+export { campaignPath, surveysPath } from './for-companies/survey/campaign.rules.ts';
+export { openSurveysOf } from './for-companies/survey/company.queries.ts';
+export { readCampaigns } from './for-companies/survey/queries.ts';
+export type { Campaign } from './for-companies/survey/questions.rules.ts';
+export { type SurveyResults, surveyResults } from './for-companies/survey/results.queries.ts';
+export { languageOf } from './imports/proposals/summaries.rules.ts';
+export { franceLayout } from './observatory/charts/france.rules.ts';
+export { type DirectoryRow, publicDirectory } from './observatory/dashboards/directory.queries.ts';
+export { hasPublicRounds, periodRounds } from './observatory/dashboards/funding.queries.ts';
+export { fundingOf } from './observatory/dashboards/funding.rules.ts';
+export { keyTotals } from './observatory/dashboards/key-totals.queries.ts';
+export { readObservatory } from './observatory/dashboards/observatory/queries.ts';
+export { observatoryPath } from './observatory/dashboards/observatory/rules.ts';
+export { countedCompaniesPath, territoryTotalPath } from './observatory/dashboards/request.rules.ts';
+export { publicSupportLinks } from './observatory/dashboards/support-links.queries.ts';
+export { listedTerms, localTerms } from './observatory/dashboards/terms.queries.ts';
+export { figureTotals, latestTotals } from './observatory/dashboards/totals.queries.ts';
+export {
+  foundingDates,
+  type RegisterTotal,
+  type RegisterYear,
+  registerYear,
+} from './observatory/dashboards/year.queries.ts';
+export { findingsPath, publicFindingPath } from './observatory/findings/kept.rules.ts';
+export { type Finding, inBoth, sentenceOf } from './observatory/findings/model/finding.rules.ts';
+export {
+  datedSource,
+  dotsOf,
+  dotsText,
+  itemsOf as findingItems,
+  noteText,
+  remarkText,
+} from './observatory/findings/model/shown.rules.ts';
+export { directoryChain } from './observatory/findings/proposals.queries.ts';
+export { keptFinding, keptFindings } from './observatory/findings/queries.ts';
+export { abroadRefusals, abroadWords, readTerritoryAbroad } from './observatory/settings/abroad.rules.ts';
+export { otherPlaces, readPresentations } from './team-table/completion/queries.ts';
+export { completionAddress, type PresentationGap, presentationGaps } from './team-table/completion/rules.ts';
+export { columnValues } from './team-table/table/values/queries.ts';

@@ -2,32 +2,35 @@ import { sql } from 'kysely';
 import type { JournalEvent } from '#journal/record.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
-import type { PlaceAbroad } from './places/abroad.rules.ts';
-import type { NamedTerritory } from './places/territory-codes.rules.ts';
+import type { PlaceAbroad } from './actors/places/abroad.rules.ts';
+import type { NamedTerritory } from './actors/places/territory-codes.rules.ts';
 
-export { invitePeople, tellManagers } from './companies/access.writes.ts';
+export { invitePeople, tellManagers } from './community/companies/access.writes.ts';
 export {
   linkApplicant,
   openCompanyApplicant,
   proposeApplicant,
   unlinkApplicant,
-} from './companies/applicants.writes.ts';
+} from './community/companies/applicants.writes.ts';
 export {
   clearMemberAddress,
   contactIdOf,
   lockCompany,
   removeContact,
   updateContact,
-} from './companies/people.writes.ts';
-export { addAccessRequest, answerAccessRequest } from './companies/requests.writes.ts';
-export { endAddresses } from './contacts/access.writes.ts';
-export { proposeOwnCorrection } from './own-page/correction.writes.ts';
-export { storeImportedSubscribers, undoImportedSubscribers } from './subscribers/imported.writes.ts';
+} from './community/companies/people.writes.ts';
+export { addAccessRequest, answerAccessRequest } from './community/companies/requests.writes.ts';
+export { endAddresses } from './community/contacts/access.writes.ts';
+export {
+  storeImportedSubscribers,
+  undoImportedSubscribers,
+} from './community/subscribers/imported.writes.ts';
 export {
   noteSubscriberActive,
   storeOwnSubscription,
   storeSubscriptionRequest,
-} from './subscribers/writes.ts';
+} from './community/subscribers/writes.ts';
+export { proposeOwnCorrection } from './for-companies/own-page/correction.writes.ts';
 
 /** Replaces a territory's perimeter. The caller records the returned event, which keeps the history. */
 export async function storePerimeter(
@@ -66,4 +69,4 @@ export async function returnIntroductions(tx: Tx, origins: readonly string[], to
     where first_mission = any(${origins}::text[])`.execute(tx);
 }
 
-export { addViews, storeViewCounting } from './page-views/writes.ts';
+export { addViews, storeViewCounting } from './for-companies/page-views/writes.ts';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { listWords } from '#register/core/messages.ts';
-import { fundingWords } from '#register/dashboards/funding.messages.ts';
+import { listWords } from '#register/actors/core/messages.ts';
 import { remarkWords } from '#register/imports/rows.messages.ts';
+import { fundingWords } from '#register/observatory/dashboards/funding.messages.ts';
 import { headlineWords, lowerBoundWords } from '#register/public.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
 import { caseBytes } from '../../test/harness/cases.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { editWords as personWords } from '#register/persons/edit.messages.ts';
+import { editWords as personWords } from '#register/directory/persons/edit.messages.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
 import { criteriaFields, publishCohort, writeRules } from '../../test/harness/champions-steps.ts';
 import { publishEvent } from '../../test/harness/community-steps.ts';

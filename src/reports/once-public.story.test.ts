@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { defaultIdentity } from '#kit/http/visit.ts';
 import { findScopeBySlug } from '#people/public.ts';
-import { selectedFigureWords } from '#register/table/visibility/figures.messages.ts';
+import { selectedFigureWords } from '#register/team-table/table/visibility/figures.messages.ts';
 import { importFacts } from '../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList } from '../../test/harness/import-steps.ts';
 import { draftReport, publishReport } from '../../test/harness/report-steps.ts';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { sql } from 'kysely';
 import { sha256 } from '#kit/base/ids.ts';
+import { taxonomyWords } from '#register/observatory/settings/taxonomy.messages.ts';
 import { domains, territoryWords } from '#register/public.ts';
-import { taxonomyWords } from '#register/settings/taxonomy.messages.ts';
 import { settingsWords } from '#site/settings/messages.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
 import { criteriaFields, publishCohort, writeRules } from '../../test/harness/champions-steps.ts';

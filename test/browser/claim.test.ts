@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import type { Page } from 'playwright-core';
-import { overviewWords } from '#register/profile/messages.ts';
+import { overviewWords } from '#register/directory/profile/messages.ts';
 import {
   establishmentColumns,
   establishmentRow,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import type { Page } from 'playwright-core';
-import { overviewWords } from '#register/profile/messages.ts';
+import { overviewWords } from '#register/directory/profile/messages.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
 import { keyboardOf } from './keyboard.ts';
 import { startApp } from './start-app.ts';

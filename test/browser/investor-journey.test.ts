@@ -7,20 +7,20 @@ import { after, test } from 'node:test';
 import { getRequestListener } from '@hono/node-server';
 import type { Locator } from 'playwright-core';
 import { createApp } from '#app/app.ts';
-import { listWords } from '#register/core/messages.ts';
-import { followWords } from '#register/following/messages.ts';
-import { mailWords } from '#register/introductions/mail.messages.ts';
-import { askForOutcomes } from '#register/introductions/outcome-mail.actions.ts';
+import { listWords } from '#register/actors/core/messages.ts';
+import { followWords } from '#register/community/following/messages.ts';
+import { shortlistWords } from '#register/community/shortlist-links/messages.ts';
+import { shortlistPageWords } from '#register/directory/shortlist/messages.ts';
+import { mailWords } from '#register/for-companies/introductions/mail.messages.ts';
+import { askForOutcomes } from '#register/for-companies/introductions/outcome-mail.actions.ts';
 import {
   companySideWords,
   outcomeNames,
   requestWords,
   stageNames,
-} from '#register/introductions/request.messages.ts';
-import { needWords } from '#register/needs/messages.ts';
-import { shortlistPageWords } from '#register/shortlist/messages.ts';
-import { shortlistWords } from '#register/shortlist-links/messages.ts';
-import { submissionWords } from '#register/submissions/messages.ts';
+} from '#register/for-companies/introductions/request.messages.ts';
+import { needWords } from '#register/for-companies/needs/messages.ts';
+import { submissionWords } from '#register/for-companies/submissions/messages.ts';
 import { measureNames } from '#reports/content/messages.ts';
 import { settingsWords } from '#site/settings/messages.ts';
 import { issueSetUpLink } from '#site/settings/set-up.actions.ts';

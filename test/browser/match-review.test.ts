@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import type { Page } from 'playwright-core';
-import { keyPauseMs } from '#register/matching/key-pause.island.ts';
+import { keyPauseMs } from '#register/actors/matching/key-pause.island.ts';
 import { sirenOf, someReference, stockTexts } from '../harness/match-steps.ts';
 import { onlineBody, onlineResult, playRegister } from '../harness/online-register.ts';
 import { axeViolations, launchChromium } from './chromium.ts';

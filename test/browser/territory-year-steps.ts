@@ -9,14 +9,14 @@ import { eventFormFields } from '#events/editing/form.rules.ts';
 import { editWords } from '#events/editing/messages.ts';
 import { registrationWords } from '#events/registrations/messages.ts';
 import { editorWords } from '#kit/questionnaire/editor/messages.ts';
-import { memberWords } from '#register/memberships/messages.ts';
-import { importWords } from '#register/sources/messages.ts';
+import { importWords } from '#register/actors/sources/messages.ts';
+import { memberWords } from '#register/community/memberships/messages.ts';
 import {
   answerWords,
   campaignWords,
   invitationWords,
   questionnaireWords,
-} from '#register/survey/messages.ts';
+} from '#register/for-companies/survey/messages.ts';
 import { reportWords } from '#reports/core/messages.ts';
 import { companies, emailOf } from '../harness/company-names.ts';
 import { answerSurvey } from '../harness/survey-steps.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { peopleWords } from '#company/people/messages.ts';
 import { signInWords } from '#people/core/messages.ts';
-import { invitationWords } from '#register/access/messages.ts';
+import { invitationWords } from '#register/for-companies/access/messages.ts';
 import { saveForm } from './actor-steps.ts';
 import { outbox, storedRow } from './stored.ts';
 import type { SeenPage, Visitor } from './visitor.ts';

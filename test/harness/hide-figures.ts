@@ -1,4 +1,4 @@
-import { selectedFigureWords } from '#register/table/visibility/figures.messages.ts';
+import { selectedFigureWords } from '#register/team-table/table/visibility/figures.messages.ts';
 import { storedRow } from './stored.ts';
 import type { Visitor } from './visitor.ts';
 import type { World } from './world.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { inboxPath, type OriginId } from '#register/inbox/decision.rules.ts';
-import { inboxWords } from '#register/inbox/messages.ts';
+import { inboxPath, type OriginId } from '#register/directory/inbox/decision.rules.ts';
+import { inboxWords } from '#register/directory/inbox/messages.ts';
 import type { Answers } from './seen-form.ts';
 import type { SeenPage, Visitor } from './visitor.ts';
 

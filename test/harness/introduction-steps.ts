@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import { companySettingsPath } from '#register/companies/settings.rules.ts';
-import { requestWords } from '#register/introductions/request.messages.ts';
-import { requestPath } from '#register/introductions/rules.ts';
-import { companySettingsWords } from '#register/own-page/settings.messages.ts';
-import { withCompanies } from '#register/shortlist-links/rules.ts';
-import { submissionWords } from '#register/submissions/messages.ts';
+import { companySettingsPath } from '#register/community/companies/settings.rules.ts';
+import { withCompanies } from '#register/community/shortlist-links/rules.ts';
+import { requestWords } from '#register/for-companies/introductions/request.messages.ts';
+import { requestPath } from '#register/for-companies/introductions/rules.ts';
+import { companySettingsWords } from '#register/for-companies/own-page/settings.messages.ts';
+import { submissionWords } from '#register/for-companies/submissions/messages.ts';
 import type { Answers } from './seen-form.ts';
 import { type MailFilter, outbox } from './stored.ts';
 import type { SeenPage, Visitor } from './visitor.ts';

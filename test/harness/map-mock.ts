@@ -1,5 +1,5 @@
 // Plays geo.api.gouv.fr and IGN's geocoder on this machine. The answers follow their OpenAPI descriptions; the shapes are invented.
-import { perimeterOf } from '#register/places/epci.rules.ts';
+import { perimeterOf } from '#register/actors/places/epci.rules.ts';
 import type { Played } from './online-register.ts';
 
 function collection(features: readonly unknown[]): Played {

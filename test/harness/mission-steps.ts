@@ -1,8 +1,8 @@
 // Steps on a mission abroad that an award funds. All companies and people are fictitious.
 import assert from 'node:assert/strict';
 import { type Fields, rehearsalIbans, rehearsalSirets } from '#funding/example/example.ts';
-import { companySideWords, requestWords } from '#register/introductions/request.messages.ts';
-import { submissionWords } from '#register/submissions/messages.ts';
+import { companySideWords, requestWords } from '#register/for-companies/introductions/request.messages.ts';
+import { submissionWords } from '#register/for-companies/submissions/messages.ts';
 import { saveForm } from './actor-steps.ts';
 import { form, openCall, request } from './applying-steps.ts';
 import { fills } from './funding-steps.ts';

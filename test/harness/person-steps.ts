@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { accountWords } from '#people/account/messages.ts';
-import { mergeActWords } from '#register/duplicates/merge.messages.ts';
+import { mergeActWords } from '#register/actors/duplicates/merge.messages.ts';
 import { saveForm } from './actor-steps.ts';
 import { decideAll } from './inbox-steps.ts';
 import { mailedTo, openMail, sendMail } from './list-steps.ts';

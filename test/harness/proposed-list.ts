@@ -2,10 +2,10 @@
 import { type Review, reviewChoices } from '#kit/imports/review.ts';
 import { cellWriter, readRows } from '#kit/imports/rows.ts';
 import { storeSheets } from '#kit/tables/read-sheets.ts';
-import { importFieldNames } from '../../src/register/actors/fields.messages.ts';
-import { shippedField } from '../../src/register/fields/describe.rules.ts';
-import type { Field } from '../../src/register/fields/field.rules.ts';
-import { withBuiltIn } from '../../src/register/figures/built-in.rules.ts';
+import { importFieldNames } from '../../src/register/actors/actors/fields.messages.ts';
+import { shippedField } from '../../src/register/actors/fields/describe.rules.ts';
+import type { Field } from '../../src/register/actors/fields/field.rules.ts';
+import { withBuiltIn } from '../../src/register/actors/figures/built-in.rules.ts';
 import { actorsTarget, mappedColumns } from '../../src/register/imports/actors-target.rules.ts';
 import { proposeChoices } from '../../src/register/imports/choices.rules.ts';
 import { asText } from '../../src/register/imports/column-values.rules.ts';

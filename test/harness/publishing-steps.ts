@@ -1,11 +1,11 @@
 // The forms that hide and publish. But for `proposeFigure`, they use no field that release d53429cc lacks.
 
 import assert from 'node:assert/strict';
-import { needWords } from '#register/needs/messages.ts';
-import { ownFigureWords } from '#register/own-page/figures.messages.ts';
-import { ownPageWords } from '#register/own-page/messages.ts';
-import { answerWords } from '#register/survey/messages.ts';
-import { selectedFigureWords } from '#register/table/visibility/figures.messages.ts';
+import { needWords } from '#register/for-companies/needs/messages.ts';
+import { ownFigureWords } from '#register/for-companies/own-page/figures.messages.ts';
+import { ownPageWords } from '#register/for-companies/own-page/messages.ts';
+import { answerWords } from '#register/for-companies/survey/messages.ts';
+import { selectedFigureWords } from '#register/team-table/table/visibility/figures.messages.ts';
 import { saveForm } from './actor-steps.ts';
 import { companyWithManager, type TestCompany } from './company-steps.ts';
 import { sqlOn } from './other-file.ts';

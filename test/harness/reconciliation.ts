@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { resultBatchShape } from '#register/reconciliation/protocol.rules.ts';
+import { resultBatchShape } from '#register/observatory/reconciliation/protocol.rules.ts';
 import type { Answer } from './open-refine.ts';
 import type { World } from './world.ts';
 

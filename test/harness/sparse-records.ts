@@ -7,7 +7,7 @@ import { rehearsalIbans, rehearsalSirets } from '#funding/example/example.ts';
 import { pastWords } from '#funding/past/messages.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { choiceWords, uploadWords } from '#kit/imports/messages.ts';
-import { codesOf, relationTypes } from '#register/core/vocabulary.rules.ts';
+import { codesOf, relationTypes } from '#register/actors/core/vocabulary.rules.ts';
 import { apiAs } from './api-client.ts';
 import { arrive } from './convocation-steps.ts';
 import { addDailyRecords } from './daily-records.ts';

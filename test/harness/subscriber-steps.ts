@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { uploadWords } from '#kit/imports/messages.ts';
-import { personsPath } from '#register/contacts/paths.rules.ts';
-import { subscribeWords } from '#register/subscribers/messages.ts';
-import { subscribePath } from '#register/subscribers/rules.ts';
+import { personsPath } from '#register/community/contacts/paths.rules.ts';
+import { subscribeWords } from '#register/community/subscribers/messages.ts';
+import { subscribePath } from '#register/community/subscribers/rules.ts';
 import { mailedTo, sendMail } from './list-steps.ts';
 import { outbox } from './stored.ts';
 import type { SeenPage, Visitor } from './visitor.ts';

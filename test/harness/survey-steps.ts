@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
-import { submissionWords } from '#register/submissions/messages.ts';
-import { invitationWords, questionnaireWords } from '#register/survey/messages.ts';
+import { submissionWords } from '#register/for-companies/submissions/messages.ts';
+import { invitationWords, questionnaireWords } from '#register/for-companies/survey/messages.ts';
 import { saveForm } from './actor-steps.ts';
 import { rowsIn } from './list-steps.ts';
 import type { SeenPage, Visitor } from './visitor.ts';

@@ -1,6 +1,6 @@
 // What the grid's script asks of the server.
 import assert from 'node:assert/strict';
-import type { GridAnswer, GridRow, TypedRow } from '#register/table/grid.rules.ts';
+import type { GridAnswer, GridRow, TypedRow } from '#register/team-table/table/grid.rules.ts';
 import type { Visitor } from './visitor.ts';
 
 const table = '/territoire/acteurs';

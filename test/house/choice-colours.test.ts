@@ -6,7 +6,7 @@ import { globSync } from 'tinyglobby';
 import { contrast, contrastMin } from '#kit/base/colour.ts';
 import { choiceColours, colourByRank, yesNoColours } from '#kit/base/colours.ts';
 import { meaningsOfTones, stateChoices } from '#kit/lists/states.ts';
-import { choiceColour } from '#register/fields/describe.rules.ts';
+import { choiceColour } from '#register/actors/fields/describe.rules.ts';
 
 const src = new URL('../../src/', import.meta.url);
 const read = (path: string) => readFileSync(new URL(path, src), 'utf8');

@@ -11,20 +11,20 @@ const ownRule =
 const exceptions = {
   'jury/panels/queries.ts': 'keeps the rankings that an earlier release closed',
   'kit/base/structure-key.ts': 'makes the stored key of a letter',
-  'register/actors/name-alerts.rules.ts': 'tells a company from a person',
+  'register/actors/actors/name-alerts.rules.ts': 'tells a company from a person',
   'register/imports/visibility/rules.ts': 'tells a column of legal forms from one of statuses',
-  'register/logos/rules.ts': 'chooses the initials of a monogram',
+  'register/actors/logos/rules.ts': 'chooses the initials of a monogram',
 };
 
 test('only the rule of identity says whether two organisations are the same', () => {
   // These folders of the label store and compare letters by their key.
   const ignore = [
     '**/*.test.ts',
-    'register/actors/identity*',
+    'register/actors/actors/identity*',
     'sirene/**',
     'label/{letters,import,filing,downloads}/**',
   ];
   const files = globSync('**/*.{ts,tsx}', { cwd: `${root}/src`, ignore });
   const found = files.filter((file) => ownRule.test(readFileSync(`${root}/src/${file}`, 'utf8')));
-  assert.deepEqual(found.sort(), Object.keys(exceptions));
+  assert.deepEqual(found.sort(), Object.keys(exceptions).sort());
 });

@@ -14,7 +14,7 @@ const notIssued: Readonly<Record<string, string>> = {
   'a draft, a model or a sample': `council/minutes/download.page.ts council/publication/text.page.tsx
     funding/applications/issued.queries.ts label/council-note/note.page.tsx label/downloads/page.ts
     label/letters/model/page.ts people/letterhead/page.tsx council/papers/texts.page.tsx`,
-  'it describes today': `funding/audit/report.page.tsx register/memberships/receipt.page.ts results/core/download.page.ts
+  'it describes today': `funding/audit/report.page.tsx register/community/memberships/receipt.page.ts results/core/download.page.ts
     site/guides/technical.page.tsx site/legal/record.page.ts label/committee/briefing/page.tsx`,
   'a copy without names, for a visitor of a demonstration': 'jury/meetings/file.page.ts',
 };

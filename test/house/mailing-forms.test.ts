@@ -8,12 +8,12 @@ import { readSources } from './read-imports.ts';
 const exceptions = {
   'it is no form': 'events/api/events.page.ts events/api/registrations.page.ts people/oidc/oidc.page.tsx',
   'sending is its subject, and it gives its own count': `people/outbox/mailing.page.tsx people/sign-in/session.page.tsx
-    register/access/invitation.page.tsx`,
+    register/for-companies/access/invitation.page.tsx`,
   'a shared form says it': `council/member-import/import.page.tsx council/member-import/renewal.page.tsx
     council/members/substitute.page.ts funding/awards/steps.page.tsx funding/decisions/ranking.page.tsx
     funding/selections/award-acts.page.ts funding/selections/payment-acts.page.ts label/calls/late-filing.page.ts
     outreach/review/jury.page.ts funding/applicants/contact.page.tsx outreach/applications/contact.page.ts
-    register/access/merge.page.ts`,
+    register/for-companies/access/merge.page.ts`,
   'it exists only in a demo, whose mail never leaves': 'app/example-story/play.page.ts',
   'it shares code that mails, and has nothing to send': `events/attendance/check-in.page.tsx
     funding/de-minimis/difference.page.ts funding/envelopes/forms.page.tsx`,

@@ -55,9 +55,9 @@ test('other code names the column of a link’s hash only to copy or to join it'
     'a session': sessions,
     'an API token': apiTokens,
     'writes the `hash` of `newLink` in a statement of its own': `council/convocations/send.actions.ts
-      register/inbox/reopen.actions.ts site/settings/set-up.actions.ts`,
+      register/directory/inbox/reopen.actions.ts site/settings/set-up.actions.ts`,
     'moves a confirmed link to the person’s row, and ends it with their address':
-      'register/subscribers/actions.ts register/subscribers/writes.ts',
+      'register/community/subscribers/actions.ts register/community/subscribers/writes.ts',
     'declares a kind whose column has another name': 'council/core/link-kind.rules.ts',
     'copies closed and used links into a restored backup': 'people/privacy/obligations.actions.ts',
     'finds the mail that carried a link': 'intake/sign-up/queries.ts outreach/mission-survey/queries.ts',

@@ -12,7 +12,11 @@ const kept =
   /Identifiant de la fiche|Profile ID|Déclaration de l’acteur|acteur public|registre du commerce|Registre des acteurs/g;
 
 /** Programs read these texts. */
-const forPrograms = ['api/messages.ts', 'open-data/messages.ts', 'reconciliation/messages.ts'];
+const forPrograms = [
+  'directory/api/messages.ts',
+  'observatory/open-data/messages.ts',
+  'observatory/reconciliation/messages.ts',
+];
 
 test('the messages of the register say « organisation » and « annuaire »', () => {
   const files = globSync('**', { cwd: register }).filter(

@@ -3,11 +3,11 @@ import { randomUUID } from 'node:crypto';
 import { after, test } from 'node:test';
 import { exampleId } from '#kit/base/ids.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
-import { matchActors } from '#register/matching/automatic.actions.ts';
-import { addUnit, undoDecision } from '#register/matching/decisions.actions.ts';
-import { listDecisions } from '#register/matching/decisions.queries.ts';
-import { answerQuestion, takeQuestion } from '#register/matching/question.actions.ts';
-import { matchQuestion } from '#register/matching/question.queries.ts';
+import { matchActors } from '#register/actors/matching/automatic.actions.ts';
+import { addUnit, undoDecision } from '#register/actors/matching/decisions.actions.ts';
+import { listDecisions } from '#register/actors/matching/decisions.queries.ts';
+import { answerQuestion, takeQuestion } from '#register/actors/matching/question.actions.ts';
+import { matchQuestion } from '#register/actors/matching/question.queries.ts';
 import { readReference, sirenOf } from '../harness/match-steps.ts';
 import { race, serverWorld } from './server-world.ts';
 

@@ -4,9 +4,9 @@ import { after, test } from 'node:test';
 import { sql } from 'kysely';
 import { exampleId } from '#kit/base/ids.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
-import { profilesPrint } from '#register/actors/lookup.queries.ts';
-import { mergeActors } from '#register/duplicates/actions.ts';
-import { separateCompanies } from '#register/separation/actions.ts';
+import { profilesPrint } from '#register/actors/actors/lookup.queries.ts';
+import { mergeActors } from '#register/actors/duplicates/actions.ts';
+import { separateCompanies } from '#register/community/separation/actions.ts';
 import { race, serverWorld } from './server-world.ts';
 
 const world = await serverWorld();

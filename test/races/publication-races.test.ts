@@ -3,8 +3,8 @@ import { randomUUID } from 'node:crypto';
 import { after, test } from 'node:test';
 import { exampleId, sha256 } from '#kit/base/ids.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
-import { publishRegister } from '#register/open-data/actions.ts';
-import { listVersions } from '#register/open-data/queries.ts';
+import { publishRegister } from '#register/observatory/open-data/actions.ts';
+import { listVersions } from '#register/observatory/open-data/queries.ts';
 import { race, serverWorld } from './server-world.ts';
 
 const world = await serverWorld();

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { createServer, type Socket } from 'node:net';
 import { test } from 'node:test';
 import { exampleId } from '#kit/base/ids.ts';
-import { invitationStates, invitationWords } from '#register/survey/messages.ts';
+import { invitationStates, invitationWords } from '#register/for-companies/survey/messages.ts';
 import { startApp } from '../browser/start-app.ts';
 import { saveForm } from '../harness/actor-steps.ts';
 import { visitorAt } from '../harness/http-visitor.ts';

@@ -6,7 +6,7 @@ import { openDatabase } from '#kit/db/database.ts';
 import { DatabaseUnavailable } from '#kit/db/database-error.ts';
 import { loadPeopleExample } from '#people/example/example.ts';
 import { issueCredentials } from '#proof/credentials/actions.ts';
-import { batchSize } from '#register/reconciliation/protocol.rules.ts';
+import { batchSize } from '#register/observatory/reconciliation/protocol.rules.ts';
 import { ApiCheck } from '../harness/api-check.ts';
 import { apiAs } from '../harness/api-client.ts';
 import type { Operation } from '../harness/api-description.ts';

@@ -6,7 +6,7 @@ import { resources } from '#app/api/v1/resources.ts';
 import { journalHead } from '#journal/public.ts';
 import { record } from '#journal/record.ts';
 import { exampleId } from '#kit/base/ids.ts';
-import { createColumn } from '#register/fields/create.actions.ts';
+import { createColumn } from '#register/actors/fields/create.actions.ts';
 import { ApiClient, apiAs } from '../harness/api-client.ts';
 import { addDailyRecords } from '../harness/daily-records.ts';
 import { addForeignFiles, addHiddenFacts, hiddenCall, secretFile } from '../harness/hidden-facts.ts';

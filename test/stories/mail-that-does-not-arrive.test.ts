@@ -6,7 +6,7 @@ import { MailError } from '#kit/context/mail.ts';
 import { missingMailWords } from '#kit/forms/mailed.ts';
 import { deliverOutbox } from '#people/outbox/delivery.actions.ts';
 import { issuePersonalLinks } from '#people/sign-in/operator.actions.ts';
-import { historyWords } from '#register/panel/messages.ts';
+import { historyWords } from '#register/directory/panel/messages.ts';
 import { apiAs } from '../harness/api-client.ts';
 import { publishEvent } from '../harness/community-steps.ts';
 import { companyWithManager } from '../harness/company-steps.ts';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import sharp from 'sharp';
 import { formWords } from '#kit/forms/messages.ts';
-import { companySettingsPath, duesSettingsPath } from '#register/companies/settings.rules.ts';
-import { companySettingsWords } from '#register/own-page/settings.messages.ts';
+import { companySettingsPath, duesSettingsPath } from '#register/community/companies/settings.rules.ts';
+import { companySettingsWords } from '#register/for-companies/own-page/settings.messages.ts';
 import { onPeople } from '../harness/world.ts';
 
 const png = await sharp({ create: { width: 40, height: 20, channels: 3, background: 'teal' } })

@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { migrate } from '#kit/db/migrate.ts';
-import { columnWords } from '#register/columns/messages.ts';
-import { linkMembers } from '#register/memberships/linking.actions.ts';
-import { memberWords } from '#register/memberships/messages.ts';
-import { membersPath } from '#register/memberships/rules.ts';
+import { linkMembers } from '#register/community/memberships/linking.actions.ts';
+import { memberWords } from '#register/community/memberships/messages.ts';
+import { membersPath } from '#register/community/memberships/rules.ts';
+import { columnWords } from '#register/team-table/columns/messages.ts';
 import { saveForm } from '../harness/actor-steps.ts';
 import { type ApiClient, apiAs } from '../harness/api-client.ts';
 import { previewList } from '../harness/community-steps.ts';

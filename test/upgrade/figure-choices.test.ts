@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { migrate } from '#kit/db/migrate.ts';
 import { openPglite } from '#kit/db/pglite-source.ts';
-import { readFigures } from '#register/figure-data/figures.queries.ts';
+import { readFigures } from '#register/actors/figures/data/figures.queries.ts';
 import { addFact } from '../harness/fact-steps.ts';
 import { sqlOn } from '../harness/other-file.ts';
 import { storedRow, storedRows } from '../harness/stored.ts';

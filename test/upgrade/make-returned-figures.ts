@@ -1,7 +1,7 @@
 // Makes the data of exposures.test.ts for release 0.8. Copy this file into a checkout of dca61ab00, and run there:
 //   node bin/with-types.mjs test/upgrade/make-returned-figures.ts
 import { pathToFileURL } from 'node:url';
-import { selectedFigureWords } from '#register/table/visibility/figures.messages.ts';
+import { selectedFigureWords } from '#register/team-table/table/visibility/figures.messages.ts';
 import { applied, leadInGrenoble, previewed, undo } from '../harness/list-versions.ts';
 import { waitAMinute } from '../harness/publishing-steps.ts';
 import { storedRow } from '../harness/stored.ts';

@@ -108,14 +108,14 @@ export const sharedReferences: ReadonlySet<string> = new Set([
 
 /** Edit forms in which `two-edits.ts` can make no second save, each with the test of its conflict. */
 export const conflictTests: Readonly<Record<string, string>> = {
-  '/acteurs/comparaison': 'src/register/benchmark/benchmark.story.test.ts',
+  '/acteurs/comparaison': 'src/register/observatory/benchmark/benchmark.story.test.ts',
   '/appels/brouillons/:slug': 'src/label/call-editor/call-drafts.story.test.ts',
   '/appels/brouillons/:slug/fichier': 'src/label/call-editor/call-drafts.story.test.ts',
   '/conseil/seances/:slug/points/:rank/temps': 'src/council/debate/debate.story.test.ts',
   '/donnees-personnelles/conservation': 'src/people/privacy/retention-conflict.story.test.ts',
   '/places/:slug/candidature/pieces': 'src/app/drafts.story.test.ts',
-  '/territoire/pages-a-completer': 'src/register/completion/completion.story.test.ts',
-  '/territoire/perimetre/modifier': 'src/register/settings/perimeter-conflict.story.test.ts',
+  '/territoire/pages-a-completer': 'src/register/team-table/completion/completion.story.test.ts',
+  '/territoire/perimetre/modifier': 'src/register/observatory/settings/perimeter-conflict.story.test.ts',
 };
 
 /** By route and name, the hidden fields without which a post publishes or mails less, with what it then does. */

@@ -1,7 +1,7 @@
 // The errors of the operations outside /api/v1.
 import type { Said } from '#kit/base/i18n.ts';
 import type { ApiAnswer, ApiOperation } from '#opendata/public.ts';
-import { refusalShape } from '#register/reconciliation/protocol.rules.ts';
+import { refusalShape } from '#register/observatory/reconciliation/protocol.rules.ts';
 
 export function jsonError(status: number, said: Said): ApiAnswer {
   return { status, said, type: 'application/json', shape: refusalShape };

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { Said } from '#kit/base/i18n.ts';
 import type { ApiAnswer, ApiOperation, ApiParameter } from '#opendata/public.ts';
-import type { ServiceName } from '#register/model/entity-types.rules.ts';
+import type { ServiceName } from '#register/actors/model/entity-types.rules.ts';
 import {
   extendAnswerShape,
   extendQueryShape,
@@ -12,7 +12,7 @@ import {
   suggestEntityShape,
   suggestPropertyShape,
   suggestTypeShape,
-} from '#register/reconciliation/protocol.rules.ts';
+} from '#register/observatory/reconciliation/protocol.rules.ts';
 import { jsonError } from './errors.ts';
 
 const json = 'application/json';

@@ -1,8 +1,9 @@
 import { z } from 'zod';
 import type { ApiAnswer, ApiOperation, ApiParameter } from '#opendata/public.ts';
-import { registerMediaTypes } from '#register/core/media-types.rules.ts';
-import { codesOf, domains, kinds, layers } from '#register/core/vocabulary.rules.ts';
-import { inclusionReasons } from '#register/model/inclusion.rules.ts';
+import { registerMediaTypes } from '#register/actors/core/media-types.rules.ts';
+import { codesOf, domains, kinds, layers } from '#register/actors/core/vocabulary.rules.ts';
+import { inclusionReasons } from '#register/actors/model/inclusion.rules.ts';
+import { suggestionsShape } from '#register/actors/search/suggestions-schema.rules.ts';
 import {
   actorsGeoJsonShape,
   actorsMapShape,
@@ -12,8 +13,7 @@ import {
   profileShape,
   relationsShape,
   tableSchemaShape,
-} from '#register/open-data/api-schemas.rules.ts';
-import { suggestionsShape } from '#register/search/suggestions-schema.rules.ts';
+} from '#register/observatory/open-data/api-schemas.rules.ts';
 import { foundUnitsShape } from '#sirene/directory/json.rules.ts';
 import { notFound } from './errors.ts';
 

@@ -2,8 +2,8 @@ import type { Route } from '#kit/http/route.ts';
 import { at, everybody } from '#kit/http/route-line.ts';
 import { showApi, showOpenApi } from '#opendata/api.page.tsx';
 import { showScopedFiles } from '#opendata/datasets.page.tsx';
-import { reconciliationWords } from '#register/reconciliation/messages.ts';
-import { featureNames } from '#register/reconciliation/vocabulary.rules.ts';
+import { reconciliationWords } from '#register/observatory/reconciliation/messages.ts';
+import { featureNames } from '#register/observatory/reconciliation/vocabulary.rules.ts';
 import { openDataFiles } from '../open-data/files.ts';
 import { publicApi } from './operations.ts';
 

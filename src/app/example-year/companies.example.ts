@@ -2,16 +2,16 @@
 import { record } from '#journal/record.ts';
 import { ok, present } from '#kit/base/result.ts';
 import { addMonths } from '#kit/dates/calendar.ts';
-import { saveNote, upsertContacts } from '#register/contacts/actions.ts';
-import { storeFictitiousActors } from '#register/example/companies.example.ts';
-import { createColumn } from '#register/fields/create.actions.ts';
-import { writeFields } from '#register/fields/values.actions.ts';
-import { switchMorningMail } from '#register/follow-ups/actions.ts';
-import { tagLabel } from '#register/model/tags.rules.ts';
-import { needCell, needKey } from '#register/need-data/cells.rules.ts';
-import { readNeeds } from '#register/need-data/queries.ts';
-import { storeNeeds } from '#register/need-data/store.actions.ts';
-import { runChange } from '#register/table/change.actions.ts';
+import { createColumn } from '#register/actors/fields/create.actions.ts';
+import { writeFields } from '#register/actors/fields/values.actions.ts';
+import { tagLabel } from '#register/actors/model/tags.rules.ts';
+import { needCell, needKey } from '#register/actors/needs/cells.rules.ts';
+import { readNeeds } from '#register/actors/needs/queries.ts';
+import { storeNeeds } from '#register/actors/needs/store.actions.ts';
+import { saveNote, upsertContacts } from '#register/community/contacts/actions.ts';
+import { storeFictitiousActors } from '#register/directory/example/companies.example.ts';
+import { switchMorningMail } from '#register/directory/follow-ups/actions.ts';
+import { runChange } from '#register/team-table/table/change.actions.ts';
 import { actingOn, companyId, dayOf, saved, type Year } from './year.ts';
 
 export function addCompanies({ ctx, content }: Year): Promise<number> {

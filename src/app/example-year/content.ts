@@ -1,9 +1,9 @@
 // The shape of `example/year.json`. Companies are named by slug.
 import { readFile } from 'node:fs/promises';
 import type { Said } from '#kit/base/i18n.ts';
-import type { FictitiousActor } from '#register/example/companies.example.ts';
-import type { IntroductionRequest, Outcome } from '#register/introductions/rules.ts';
-import type { NeedKind } from '#register/need-data/need.rules.ts';
+import type { NeedKind } from '#register/actors/needs/need.rules.ts';
+import type { FictitiousActor } from '#register/directory/example/companies.example.ts';
+import type { IntroductionRequest, Outcome } from '#register/for-companies/introductions/rules.ts';
 import type { Settings } from '#reports/core/rules.ts';
 
 /** A number of days from the day of loading, or `MM-DD` in the year before it, which the report covers. */

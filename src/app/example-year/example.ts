@@ -7,7 +7,7 @@ import { announceRehearsal } from '#label/example/announcement.example.ts';
 import { prepareOwnTerritory } from '#network/example/example.ts';
 import { waitingWorkSubject } from '#people/core/demo.rules.ts';
 import { findScopeBySlug } from '#people/public.ts';
-import { loadBenchmarkExample } from '#register/example/benchmark.example.ts';
+import { loadBenchmarkExample } from '#register/directory/example/benchmark.example.ts';
 import { companiesById } from '#register/public.ts';
 import { addCompanies, addNeeds, addNotes, addTags } from './companies.example.ts';
 import { readContent, type YearContent } from './content.ts';

@@ -1,9 +1,9 @@
 import { sql } from 'kysely';
-import { reportOutcome } from '#register/introductions/answer.actions.ts';
-import { introductionsWhere } from '#register/introductions/queries.ts';
-import { requestFromTeam } from '#register/introductions/request.actions.ts';
-import { introduce } from '#register/introductions/team.actions.ts';
-import { editors } from '#register/table/change.actions.ts';
+import { reportOutcome } from '#register/for-companies/introductions/answer.actions.ts';
+import { introductionsWhere } from '#register/for-companies/introductions/queries.ts';
+import { requestFromTeam } from '#register/for-companies/introductions/request.actions.ts';
+import { introduce } from '#register/for-companies/introductions/team.actions.ts';
+import { editors } from '#register/team-table/table/change.actions.ts';
 import type { Introduction } from './content.ts';
 import { actingOn, companyId, saved, siteWithoutMail, type Year } from './year.ts';
 

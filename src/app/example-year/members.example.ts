@@ -15,12 +15,12 @@ import { type MailingRequest, sendMailing } from '#people/outbox/mailing.actions
 import { mailingTo } from '#people/outbox/mailing.rules.ts';
 import { compose, firstNameField, typedMessage } from '#people/outbox/merge.rules.ts';
 import type { MessageTemplate } from '#people/public.ts';
-import { recordSentMail } from '#register/contacts/sent-mail.actions.ts';
-import { lockMemberships, storeMemberships } from '#register/memberships/actions.ts';
-import { readMemberships } from '#register/memberships/queries.ts';
-import { additions, type MembershipValues, membersPath } from '#register/memberships/rules.ts';
+import { recordSentMail } from '#register/community/contacts/sent-mail.actions.ts';
+import { lockMemberships, storeMemberships } from '#register/community/memberships/actions.ts';
+import { readMemberships } from '#register/community/memberships/queries.ts';
+import { additions, type MembershipValues, membersPath } from '#register/community/memberships/rules.ts';
 import { companiesById } from '#register/public.ts';
-import { editors } from '#register/table/change.actions.ts';
+import { editors } from '#register/team-table/table/change.actions.ts';
 import type { Member } from './content.ts';
 import { actingOn, companyId, contactOf, saved, type Year } from './year.ts';
 

@@ -7,7 +7,7 @@ import {
   type FictitiousActor,
   storeFictitiousActors,
   storeOccupants,
-} from '#register/example/companies.example.ts';
+} from '#register/directory/example/companies.example.ts';
 import { buildingSlug } from '../example-story/rules.ts';
 import { companyId, type Year } from './year.ts';
 

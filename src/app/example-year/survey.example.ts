@@ -1,11 +1,11 @@
 import { ok, present } from '#kit/base/result.ts';
 import { formOf } from '#kit/http/form.ts';
-import { readContacts } from '#register/contacts/queries.ts';
-import { editQuestions, saveCampaign } from '#register/survey/campaign.actions.ts';
-import { decideAnswers, versionOf } from '#register/survey/decisions.actions.ts';
-import { type IssuedLink, invite } from '#register/survey/links.actions.ts';
-import { findLink, readAnswers, readCampaigns } from '#register/survey/queries.ts';
-import { saveAnswer } from '#register/survey/questionnaire.actions.ts';
+import { readContacts } from '#register/community/contacts/queries.ts';
+import { editQuestions, saveCampaign } from '#register/for-companies/survey/campaign.actions.ts';
+import { decideAnswers, versionOf } from '#register/for-companies/survey/decisions.actions.ts';
+import { type IssuedLink, invite } from '#register/for-companies/survey/links.actions.ts';
+import { findLink, readAnswers, readCampaigns } from '#register/for-companies/survey/queries.ts';
+import { saveAnswer } from '#register/for-companies/survey/questionnaire.actions.ts';
 import type { SurveyAnswer } from './content.ts';
 import { actingOn, companyId, contactOf, dayOf, saved, type Year } from './year.ts';
 

@@ -6,7 +6,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { addDays, momentOf } from '#kit/dates/calendar.ts';
 import { mandatesInForce, personName } from '#people/public.ts';
-import type { Requester } from '#register/table/change.actions.ts';
+import type { Requester } from '#register/team-table/table/change.actions.ts';
 import type { Contact, When, YearContent } from './content.ts';
 
 export interface Year {

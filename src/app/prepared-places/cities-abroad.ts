@@ -1,12 +1,12 @@
-// The cities outside France, from GeoNames, as `#register/places/world-cities.rules.ts` reads them.
+// The cities outside France, from GeoNames, as `#register/actors/places/world-cities.rules.ts` reads them.
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { isAbroad } from '#register/core/country.rules.ts';
-import type { Position } from '#register/places/contours.rules.ts';
-import type { City } from '#register/places/gazetteer.rules.ts';
-import { rounded } from '#register/places/geometry.rules.ts';
-import { placeKey } from '#register/places/place-key.rules.ts';
-import { cityKey, prefixLength } from '#register/places/world-cities.rules.ts';
+import { isAbroad } from '#register/actors/core/country.rules.ts';
+import type { Position } from '#register/actors/places/contours.rules.ts';
+import type { City } from '#register/actors/places/gazetteer.rules.ts';
+import { rounded } from '#register/actors/places/geometry.rules.ts';
+import { placeKey } from '#register/actors/places/place-key.rules.ts';
+import { cityKey, prefixLength } from '#register/actors/places/world-cities.rules.ts';
 import { append } from './grouped.ts';
 
 interface AbroadTables {

@@ -1,8 +1,8 @@
 // The communes and their groups, by code, postcode and name.
 import { officialAreas } from '#kit/base/official-areas.ts';
-import { type Commune, largeTown } from '#register/places/communes.rules.ts';
-import type { EpciRow } from '#register/places/epci.rules.ts';
-import { placeKey } from '#register/places/place-key.rules.ts';
+import { type Commune, largeTown } from '#register/actors/places/communes.rules.ts';
+import type { EpciRow } from '#register/actors/places/epci.rules.ts';
+import { placeKey } from '#register/actors/places/place-key.rules.ts';
 import { communeKey, type NamedPlace } from '#sirene/matching/place.rules.ts';
 import { append } from './grouped.ts';
 

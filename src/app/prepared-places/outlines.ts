@@ -3,10 +3,10 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { feature } from 'topojson-client';
 import type { GeometryCollection, Topology } from 'topojson-specification';
-import { fewerPoints } from '#register/places/borders.rules.ts';
-import type { Position, Ring } from '#register/places/contours.rules.ts';
-import { type Bounds, boundsOf, ringsWithin, rounded } from '#register/places/geometry.rules.ts';
-import { type Department, mainland, type Outlines } from '#register/places/outlines.rules.ts';
+import { fewerPoints } from '#register/actors/places/borders.rules.ts';
+import type { Position, Ring } from '#register/actors/places/contours.rules.ts';
+import { type Bounds, boundsOf, ringsWithin, rounded } from '#register/actors/places/geometry.rules.ts';
+import { type Department, mainland, type Outlines } from '#register/actors/places/outlines.rules.ts';
 import { departmentNames } from '#sirene/matching/territories.rules.ts';
 
 /** What is drawn of each area, with its neighbours. */

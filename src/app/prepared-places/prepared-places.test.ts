@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { officialAreas } from '#kit/base/official-areas.ts';
-import { frenchCommunes } from '#register/places/communes.rules.ts';
-import { epciOf } from '#register/places/epci.rules.ts';
-import { communePoint, townsWithin } from '#register/places/gazetteer.rules.ts';
-import { type Bounds, isWithin } from '#register/places/geometry.rules.ts';
-import { outlinesOf, worldOutline } from '#register/places/outlines.rules.ts';
-import { findTerritory, placeOf } from '#register/places/territory-codes.rules.ts';
+import { frenchCommunes } from '#register/actors/places/communes.rules.ts';
+import { epciOf } from '#register/actors/places/epci.rules.ts';
+import { communePoint, townsWithin } from '#register/actors/places/gazetteer.rules.ts';
+import { type Bounds, isWithin } from '#register/actors/places/geometry.rules.ts';
+import { outlinesOf, worldOutline } from '#register/actors/places/outlines.rules.ts';
+import { findTerritory, placeOf } from '#register/actors/places/territory-codes.rules.ts';
 import { communeKey, frenchTerritories } from '#sirene/public.ts';
 import { type CommuneRow, isCurrent, type OfficialEpci } from './communes.ts';
 import { outlineTables } from './outlines.ts';

@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { officialAreas } from '#kit/base/official-areas.ts';
-import { overseasDepartments } from '#register/core/country.rules.ts';
-import type { City, CommunePoint, RankedTown, Town } from '#register/places/gazetteer.rules.ts';
-import { type Bounds, boundsOf, moved, rounded } from '#register/places/geometry.rules.ts';
-import { departmentOf } from '#register/places/outlines.rules.ts';
+import { overseasDepartments } from '#register/actors/core/country.rules.ts';
+import type { City, CommunePoint, RankedTown, Town } from '#register/actors/places/gazetteer.rules.ts';
+import { type Bounds, boundsOf, moved, rounded } from '#register/actors/places/geometry.rules.ts';
+import { departmentOf } from '#register/actors/places/outlines.rules.ts';
 import { foldName } from '#sirene/core/fold-name.rules.ts';
 import { communeKey } from '#sirene/matching/place.rules.ts';
 import { type CommuneRow, communeEpcis, isCurrent } from './communes.ts';

@@ -6,7 +6,7 @@ import { readValues } from '#kit/fields/submitted.ts';
 import { asTexts } from '#kit/forms/form-spec.ts';
 import { formOf } from '#kit/http/form.ts';
 import type { Company, CompanyFact, FactType } from '#register/public.ts';
-import { noFacts } from '../../register/figure-data/count-once.rules.ts';
+import { noFacts } from '../../register/actors/figures/data/count-once.rules.ts';
 import { changesBetween } from '../evaluator/select.rules.ts';
 import { type FactName, metricKeys, metricOf } from '../metrics/catalogue.rules.ts';
 import { type Measure, measurerOf } from '../metrics/measure.rules.ts';

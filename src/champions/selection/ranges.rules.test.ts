@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { noFacts } from '#register/figure-data/count-once.rules.ts';
+import { noFacts } from '#register/actors/figures/data/count-once.rules.ts';
 import { raisedToDate } from '#register/public.ts';
 import { maskedToday } from '../cohorts/masking.rules.ts';
 import { type Measure, measurerOf } from '../metrics/measure.rules.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { formatShortAmount } from '#kit/base/money.ts';
-import { noFacts } from '#register/figure-data/count-once.rules.ts';
+import { noFacts } from '#register/actors/figures/data/count-once.rules.ts';
 import { type Actor, type CompanyFact, headlineText, raisedToDate, yearText } from '#register/public.ts';
 import { type Champion, championOf, filtered, readFilters } from './rules.ts';
 import { cohortTotal } from './totals.rules.ts';

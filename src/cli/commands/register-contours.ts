@@ -6,7 +6,7 @@ import { nobody } from '#kit/context/viewer.ts';
 import { wallClock } from '#kit/dates/clock.ts';
 import { createLive } from '#kit/live/live.ts';
 import { asUtf8 } from '#kit/tables/encoding.ts';
-import { type ContourRefusal, importContours } from '#register/settings/contours.actions.ts';
+import { type ContourRefusal, importContours } from '#register/observatory/settings/contours.actions.ts';
 import { fileStoreOf } from '../adapters.ts';
 import type { ExitCode, Io } from '../io.ts';
 import { openHome, sayStep } from '../open-home.ts';

@@ -23,7 +23,7 @@ import { UnknownEncoding } from '#kit/tables/decode-text.ts';
 import { encodingNamed } from '#kit/tables/encoding.ts';
 import { sheetFaultSentence } from '#kit/tables/messages.ts';
 import { SheetFault } from '#kit/tables/sheet.ts';
-import { sirensInUse } from '#register/matching/used-units.queries.ts';
+import { sirensInUse } from '#register/actors/matching/used-units.queries.ts';
 import { hasTooManyUnits, unitsMax } from '#sirene/matching/unit-index.queries.ts';
 import {
   readHeader,

@@ -8,7 +8,7 @@ import { fillingWords } from '#kit/questionnaire/messages.ts';
 import { applicationWords } from '#outreach/applications/messages.ts';
 import { reviewWords } from '#outreach/review/messages.ts';
 import { winnerWords } from '#outreach/winners/messages.ts';
-import { questionnaireWords } from '#register/survey/messages.ts';
+import { questionnaireWords } from '#register/for-companies/survey/messages.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { call as grant, form as grantForm, openCall, request } from '../../../test/harness/applying-steps.ts';
 import { publishEvent } from '../../../test/harness/community-steps.ts';

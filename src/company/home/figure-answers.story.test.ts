@@ -3,7 +3,7 @@ import { signUpWords } from '#intake/parts.tsx';
 import { editorRefusals, editorWords } from '#kit/questionnaire/editor/messages.ts';
 import { applicationWords } from '#outreach/applications/messages.ts';
 import { winnerWords } from '#outreach/winners/messages.ts';
-import { readFacts } from '#register/figure-data/figures.queries.ts';
+import { readFacts } from '#register/actors/figures/data/figures.queries.ts';
 import { addColleague, companyWithManager, followSignInLink } from '../../../test/harness/company-steps.ts';
 import { addFact } from '../../../test/harness/fact-steps.ts';
 import { draftCall, siretOf } from '../../../test/harness/place-steps.ts';

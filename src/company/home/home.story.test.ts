@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { unsubscribeUrlIn } from '#people/outbox/bulk.rules.ts';
-import { monthlyWords } from '#register/monthly-mail/messages.ts';
-import { needLabels } from '#register/need-data/need.rules.ts';
-import { gapWords, ownPageWords } from '#register/own-page/messages.ts';
+import { needLabels } from '#register/actors/needs/need.rules.ts';
+import { monthlyWords } from '#register/for-companies/monthly-mail/messages.ts';
+import { gapWords, ownPageWords } from '#register/for-companies/own-page/messages.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { publishEvent } from '../../../test/harness/community-steps.ts';
 import {
@@ -20,7 +20,7 @@ import { replyAddresses } from '../../../test/harness/reply-addresses.ts';
 import { runTask } from '../../../test/harness/scheduler.ts';
 import { lastEntry, outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { onPeople, story } from '../../../test/harness/world.ts';
-import { invitationRefusals } from '../../register/access/messages.ts';
+import { invitationRefusals } from '../../register/for-companies/access/messages.ts';
 import { loadCompanyExample } from '../example/example.ts';
 import { homeWords } from './messages.ts';
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { mailSaying } from '#label/core/mail.messages.ts';
 import { mandateWords } from '#people/mandates/messages.ts';
-import { ownFigureWords } from '#register/own-page/figures.messages.ts';
-import { receiptWords } from '#register/submissions/messages.ts';
-import { campaignWords, invitationWords } from '#register/survey/messages.ts';
+import { ownFigureWords } from '#register/for-companies/own-page/figures.messages.ts';
+import { receiptWords } from '#register/for-companies/submissions/messages.ts';
+import { campaignWords, invitationWords } from '#register/for-companies/survey/messages.ts';
 import { companyWithManager } from '../../../test/harness/company-steps.ts';
 import { decide, openItem } from '../../../test/harness/inbox-steps.ts';
 import { waitAMinute } from '../../../test/harness/publishing-steps.ts';

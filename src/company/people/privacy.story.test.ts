@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { joiningWords } from '#register/joining/messages.ts';
-import { announceMemberships } from '#register/memberships/announcements.actions.ts';
-import { ownPageWords } from '#register/own-page/messages.ts';
+import { announceMemberships } from '#register/community/memberships/announcements.actions.ts';
+import { joiningWords } from '#register/for-companies/joining/messages.ts';
+import { ownPageWords } from '#register/for-companies/own-page/messages.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { eraseAddress } from '../../../test/harness/community-steps.ts';
 import { companyWithManager } from '../../../test/harness/company-steps.ts';

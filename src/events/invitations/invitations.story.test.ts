@@ -10,7 +10,7 @@ import {
   mailingWords as w,
 } from '#people/outbox/mailing.messages.ts';
 import { eraseExpiredMail } from '#people/privacy/retention.actions.ts';
-import { copyWords } from '#register/panel/sent-copies.messages.ts';
+import { copyWords } from '#register/directory/panel/sent-copies.messages.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { eraseAddress, publishEvent } from '../../../test/harness/community-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';

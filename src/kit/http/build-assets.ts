@@ -59,7 +59,7 @@ export function buildAssets(clientEntry: URL, build: Build = buildSync): BuiltAs
     DOCX_WORKER_HREF: JSON.stringify(docxHref),
   });
   const editorHref = `/assets/editor-${sha256(editor).slice(0, 12)}.js`;
-  const grid = bundle(new URL('../../register/table/grid.island.ts', import.meta.url), {});
+  const grid = bundle(new URL('../../register/team-table/table/grid.island.ts', import.meta.url), {});
   const gridHref = `/assets/grid-${sha256(grid).slice(0, 12)}.js`;
   const code = bundle(clientEntry, {
     GRID_HREF: JSON.stringify(gridHref),

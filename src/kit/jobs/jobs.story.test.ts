@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { createApp } from '#app/app.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { importRefusals, importStepsWords } from '#register/imports/steps.messages.ts';
-import { tableWords } from '#register/table/messages.ts';
+import { tableWords } from '#register/team-table/table/messages.ts';
 import { editWords as reportEditWords } from '#reports/editing/messages.ts';
 import { addActors } from '../../../bench/many-actors.ts';
 import { confirmImport, judgeList, sendOwnFile, settled } from '../../../test/harness/import-steps.ts';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { allFigures, listSources } from '#evidence/public.ts';
 import { sampleFiles } from '#kit/files/sample-files.ts';
-import { exposureWords } from '#register/exposures/messages.ts';
-import { exposuresPath } from '#register/exposures/page.tsx';
+import { exposureWords } from '#register/team-table/exposures/messages.ts';
+import { exposuresPath } from '#register/team-table/exposures/page.tsx';
 import { editWords } from '#reports/editing/messages.ts';
 import { settingsWords } from '#site/settings/messages.ts';
 import { inviteLetter, signLetter } from '../../../test/harness/letter-steps.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { strFromU8, unzipSync } from 'fflate';
-import { findingWords } from '#register/findings/messages.ts';
+import { findingWords } from '#register/observatory/findings/messages.ts';
 import { findingsPath } from '#register/public.ts';
 import { writeAnswer } from '../../../test/harness/dossier-steps.ts';
 import { rehearsalFile as file, fileRehearsal } from '../../../test/harness/filed-candidature.ts';

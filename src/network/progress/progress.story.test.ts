@@ -13,7 +13,7 @@ import { callWords } from '#outreach/calls/messages.ts';
 import { winnerWords } from '#outreach/winners/messages.ts';
 import { mainOrganisation } from '#people/public.ts';
 import { issueCredentials } from '#proof/credentials/actions.ts';
-import { changeWords } from '#register/change/messages.ts';
+import { changeWords } from '#register/actors/change/messages.ts';
 import { changePartNames, levelCoverage, newlyListedText, type Split } from '#register/public.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { handOn } from '../../../test/harness/decision-steps.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { fundingWords } from '#register/dashboards/funding.messages.ts';
+import { fundingWords } from '#register/observatory/dashboards/funding.messages.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { criteriaFields, publishCohort, writeRules } from '../../../test/harness/champions-steps.ts';
 import { addFact, importFacts } from '../../../test/harness/fact-steps.ts';

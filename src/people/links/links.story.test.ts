@@ -5,7 +5,7 @@ import { ok } from '#kit/base/result.ts';
 import { declaredLinks } from '#kit/context/declared-tables.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { letterLinkKind } from '#label/letters/link-kind.rules.ts';
-import { surveyLinkKind } from '#register/core/link-kinds.rules.ts';
+import { surveyLinkKind } from '#register/actors/core/link-kinds.rules.ts';
 import { setUpLinkKind } from '#site/settings/link-kind.rules.ts';
 import { addItem, convene, draftSitting } from '../../../test/harness/convocation-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';

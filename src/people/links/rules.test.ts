@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { dataDeclarations } from '#app/data.ts';
 import { declaredLinks } from '#kit/context/declared-tables.ts';
 import { readingLinkKind } from '#label/team/link-kind.rules.ts';
-import { surveyLinkKind } from '#register/core/link-kinds.rules.ts';
+import { surveyLinkKind } from '#register/actors/core/link-kinds.rules.ts';
 import { isLinkSecret, linkHash, linkState, newLink } from './rules.ts';
 
 const at = new Date('2026-11-23T09:00:00Z');

@@ -15,14 +15,13 @@ import {
 } from '#kit/imports/target.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import type { StoredRows } from '#kit/tables/stored-rows.ts';
-import { withPlaceColumns } from '../actors/town-column.rules.ts';
-import { unknownSizeKind, unknownSizeLabel } from '../core/unknown-size.rules.ts';
-import { kinds } from '../core/vocabulary.rules.ts';
-import type { Field } from '../fields/field.rules.ts';
-import { companyKinds } from '../figure-data/fact.rules.ts';
-import { raisedToDateCode } from '../figure-data/figures.rules.ts';
-import type { TypedIndicator } from '../figures/built-in.rules.ts';
-import { isMethod } from '../memberships/payment-words.rules.ts';
+import { withPlaceColumns } from '#register/actors/actors/town-column.rules.ts';
+import { unknownSizeKind, unknownSizeLabel } from '#register/actors/core/unknown-size.rules.ts';
+import { kinds } from '#register/actors/core/vocabulary.rules.ts';
+import type { Field } from '#register/actors/fields/field.rules.ts';
+import type { TypedIndicator } from '#register/actors/figures/built-in.rules.ts';
+import { companyKinds } from '#register/actors/figures/data/fact.rules.ts';
+import { raisedToDateCode } from '#register/actors/figures/data/figures.rules.ts';
 import {
   fieldHeadings,
   fieldOfHeading,
@@ -31,9 +30,10 @@ import {
   type ImportField,
   importFields,
   type MappedColumn,
-} from '../model/import-fields.rules.ts';
-import type { Indicator } from '../model/indicator.rules.ts';
-import { readKind } from '../model/taxonomy.rules.ts';
+} from '#register/actors/model/import-fields.rules.ts';
+import type { Indicator } from '#register/actors/model/indicator.rules.ts';
+import { readKind } from '#register/actors/model/taxonomy.rules.ts';
+import { isMethod } from '#register/community/memberships/payment-words.rules.ts';
 import { holdsDates, raisedField } from './column-values.rules.ts';
 import { contactColumns, holdsPeople, namesColleagues, namesContacts } from './contact-columns.rules.ts';
 import { duesFields, duesPrefix, isDuesColumn, withDuesColumns } from './dues/columns.rules.ts';

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
 import type { Encoding } from '#kit/tables/encoding.ts';
+import { storedActors } from '#register/actors/fields/queries.ts';
 import { caseBytes } from '../../../test/harness/cases.ts';
 import {
   beginImport,
@@ -14,7 +15,6 @@ import {
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { packedZip } from '../../../test/harness/workbook.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
-import { storedActors } from '../fields/queries.ts';
 
 const leadOf = (world: World): Promise<Visitor> => world.enter('mandate/territory-lead');
 /** Each file is its own source: the columns chosen for a source are proposed again for its next file. */

@@ -1,8 +1,8 @@
 import { sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
 import type { Choices } from '#kit/imports/target.ts';
-import { owned, type Reader, territoryOf } from '../core/territory.queries.ts';
-import { sourceWords } from '../sources/rules.ts';
+import { owned, type Reader, territoryOf } from '#register/actors/core/territory.queries.ts';
+import { sourceWords } from '#register/actors/sources/rules.ts';
 import type { ImportNow } from './queries.ts';
 
 /** The choices of a draft; null before its first preview. */

@@ -3,7 +3,7 @@ import { laterRefusalsField } from '#kit/imports/mail-refusals/subscribed-since.
 import { headerOf, headingsOf, likeness, proposeColumns, sampleRows, sheetOf } from '#kit/imports/propose.ts';
 import type { Choices, ImportTarget } from '#kit/imports/target.ts';
 import type { SheetHead } from '#kit/tables/read-sheets.ts';
-import { fieldOfHeading, headingKey } from '../model/import-fields.rules.ts';
+import { fieldOfHeading, headingKey } from '#register/actors/model/import-fields.rules.ts';
 import { duesQuestionPrefix } from './dues/columns.rules.ts';
 import { smallRoundsField } from './facts/small-rounds.rules.ts';
 import { factsTarget } from './facts-target.rules.ts';

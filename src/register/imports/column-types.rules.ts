@@ -8,7 +8,7 @@ import { readLink } from '#kit/base/web-address.ts';
 import { parseDate } from '#kit/dates/parse-date.ts';
 import { mostly } from '#kit/imports/column-values.ts';
 import { splitNames } from '#kit/imports/rows.ts';
-import type { FieldType } from '../model/shipped-fields.rules.ts';
+import type { FieldType } from '#register/actors/model/shipped-fields.rules.ts';
 import { saysMissing } from './proposals/samples.rules.ts';
 
 const unitSign = /^(-?)([€$£]) ?| ?([€$£%])$/;

@@ -1,9 +1,9 @@
 import { readLink, readWebsite } from '#kit/base/web-address.ts';
 import { parseDate } from '#kit/dates/parse-date.ts';
 import { type ChosenRow, type ChosenRows, splitNames } from '#kit/imports/rows.ts';
-import { raisedToDateCode } from '../figure-data/figures.rules.ts';
-import type { ImportField, MappedColumn } from '../model/import-fields.rules.ts';
-import type { RowRemark } from '../model/import-row.rules.ts';
+import { raisedToDateCode } from '#register/actors/figures/data/figures.rules.ts';
+import type { ImportField, MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import type { RowRemark } from '#register/actors/model/import-row.rules.ts';
 import { unitOf, withoutUnit } from './column-types.rules.ts';
 
 /** A year's funds raised are chosen and dated like a figure. No indicator has this code, since theirs have no underscore. */

@@ -1,7 +1,7 @@
 import { samplesOf } from '#kit/imports/column-values.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
-import { nameAlerts } from '../actors/name-alerts.rules.ts';
-import { fieldOfHeading, headingKey, type MappedColumn } from '../model/import-fields.rules.ts';
+import { nameAlerts } from '#register/actors/actors/name-alerts.rules.ts';
+import { fieldOfHeading, headingKey, type MappedColumn } from '#register/actors/model/import-fields.rules.ts';
 
 const anybody = /^(?:nom|name|nom usuel|membre|adherent)$/;
 const firstName = /^(?:prenoms?(?: s| usuel)?|first ?name|given name|forename|civilite)$/;

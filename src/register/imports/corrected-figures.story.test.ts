@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
+import { headcountField } from '#register/team-table/table/headcount.rules.ts';
 import { apiAs } from '../../../test/harness/api-client.ts';
 import { applied, leadInGrenoble, previewed } from '../../../test/harness/list-versions.ts';
 import { rowsOf, save, undo } from '../../../test/harness/table-steps.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
-import { headcountField } from '../table/headcount.rules.ts';
 
 async function withFourHeadcounts(world: World): Promise<Visitor> {
   const lead = await leadInGrenoble(world);

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Choices } from '#kit/imports/target.ts';
+import { ActorIndex } from '#register/actors/actors/name-index.rules.ts';
 import { caseBytes } from '../../../test/harness/cases.ts';
 import { readFacts, wholePlan } from '../../../test/harness/facts-file.ts';
 import { odsOf, xlsxOf } from '../../../test/harness/table-forms.ts';
-import { ActorIndex } from '../actors/name-index.rules.ts';
 
 const actors = Object.entries({
   Orvalys: '997130018',

@@ -2,9 +2,9 @@
 import { withPauses } from '#kit/base/sequence.ts';
 import { CompactList } from '#kit/files/compact-list.ts';
 import { TemporaryFile } from '#kit/files/temporary-file.ts';
+import { factsAtOnce } from '#register/actors/figures/data/batches.rules.ts';
+import type { FactContent, FactType } from '#register/actors/figures/data/fact.rules.ts';
 import { nameKey } from '#sirene/public.ts';
-import { factsAtOnce } from '../figure-data/batches.rules.ts';
-import type { FactContent, FactType } from '../figure-data/fact.rules.ts';
 import type { Directory } from './facts/find-company.rules.ts';
 import type { Gain } from './facts/gains.rules.ts';
 import type { LeftOut } from './facts/left-out.rules.ts';

@@ -9,8 +9,8 @@ import { yearsOfHeading } from '#kit/imports/periods.ts';
 import type { Review } from '#kit/imports/review.ts';
 import { withoutNameLinks } from '#kit/imports/rows.ts';
 import { isSummaryRow } from '#kit/tables/layout.ts';
-import type { ActorClues, FoundActor } from '../actors/known-actor.rules.ts';
-import { type FactType, factTypes, isYearly } from '../figure-data/fact.rules.ts';
+import type { ActorClues, FoundActor } from '#register/actors/actors/known-actor.rules.ts';
+import { type FactType, factTypes, isYearly } from '#register/actors/figures/data/fact.rules.ts';
 import { namesBuyers } from './facts/acquisitions.rules.ts';
 import { companyQuestion, namesNoCompany } from './facts/find-company.rules.ts';
 import {

@@ -13,9 +13,15 @@ import { type Choices, type ColumnChoice, fieldOf } from '#kit/imports/target.ts
 import { chosenValue } from '#kit/imports/values.ts';
 import { isSummaryRow, trailingNoteCount } from '#kit/tables/layout.ts';
 import { notCalculated } from '#kit/tables/sheet.ts';
-import { type FactKind, type FactType, factKinds, factTypes, isYearly } from '../figure-data/fact.rules.ts';
-import type { MappedColumn } from '../model/import-fields.rules.ts';
-import type { NotLocalCode } from '../model/import-row.rules.ts';
+import {
+  type FactKind,
+  type FactType,
+  factKinds,
+  factTypes,
+  isYearly,
+} from '#register/actors/figures/data/fact.rules.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import type { NotLocalCode } from '#register/actors/model/import-row.rules.ts';
 import { namesBuyers } from './facts/acquisitions.rules.ts';
 import { isProfileField } from './facts/profile-fields.rules.ts';
 import { withoutSmallAmount } from './facts/small-rounds.rules.ts';

@@ -17,9 +17,19 @@ import { textsAround } from '#kit/imports/units.ts';
 import type { SheetHead } from '#kit/tables/read-sheets.ts';
 import { headingReader } from '#kit/tables/read-table.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
-import { namesNoSeries, parseFactKind, parseFactType } from '../company-facts/read-fact.rules.ts';
-import { codesOf } from '../core/vocabulary.rules.ts';
-import { type FactType, factKinds, factTypes, isAmount, measures } from '../figure-data/fact.rules.ts';
+import {
+  namesNoSeries,
+  parseFactKind,
+  parseFactType,
+} from '#register/actors/company-facts/read-fact.rules.ts';
+import { codesOf } from '#register/actors/core/vocabulary.rules.ts';
+import {
+  type FactType,
+  factKinds,
+  factTypes,
+  isAmount,
+  measures,
+} from '#register/actors/figures/data/fact.rules.ts';
 import { isAboutBuyer, withBuyerColumns } from './facts/acquisitions.rules.ts';
 import {
   holdsDealAmounts,

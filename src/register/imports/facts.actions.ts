@@ -19,13 +19,13 @@ import {
   type NewFact,
   storeFacts,
   storeWithdrawals,
-} from '../company-facts/facts.actions.ts';
-import { figurePermissions } from '../core/permissions.ts';
-import { beyondTotalOf } from '../figure-data/summary.rules.ts';
-import { mayImport } from '../model/import-row.rules.ts';
-import { storeSource } from '../sources/actions.ts';
-import { type SourceWriter, sourceWriter } from '../sources/batch.actions.ts';
-import { openWriter } from '../table/change.actions.ts';
+} from '#register/actors/company-facts/facts.actions.ts';
+import { figurePermissions } from '#register/actors/core/permissions.ts';
+import { beyondTotalOf } from '#register/actors/figures/data/summary.rules.ts';
+import { mayImport } from '#register/actors/model/import-row.rules.ts';
+import { storeSource } from '#register/actors/sources/actions.ts';
+import { type SourceWriter, sourceWriter } from '#register/actors/sources/batch.actions.ts';
+import { openWriter } from '#register/team-table/table/change.actions.ts';
 import { settleImport } from './apply.actions.ts';
 import { analyzeFilledTables } from './batches/statistics.actions.ts';
 import { citeRoundAmounts, keepBenchmark } from './benchmark/actions.ts';

@@ -1,5 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
-import { factFaultWords } from '../company-facts/messages.ts';
+import { factFaultWords } from '#register/actors/company-facts/messages.ts';
 import type { RowFaultCode } from './facts/left-out.rules.ts';
 import type { Outcome } from './facts/outcomes.rules.ts';
 

@@ -9,7 +9,7 @@ import type { Choices } from '#kit/imports/target.ts';
 import { unitRow } from '#kit/imports/units.ts';
 import type { SheetsSeen } from '#kit/tables/read-sheets.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import { importWords } from '../sources/messages.ts';
+import { importWords } from '#register/actors/sources/messages.ts';
 import { factImportWords } from './facts.messages.ts';
 import type { EarlierImport, ImportNow } from './queries.ts';
 

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
+import { actorFields, storedActors } from '#register/actors/fields/queries.ts';
 import { caseBytes } from '../../../test/harness/cases.ts';
 import { sendFacts } from '../../../test/harness/fact-steps.ts';
 import { checkColumns, confirmImport, sendOwnFile, someSource } from '../../../test/harness/import-steps.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
-import { actorFields, storedActors } from '../fields/queries.ts';
 
 const send = (lead: Visitor, name: string) =>
   sendOwnFile(lead, caseBytes(`companies/${name}`), name.split('/').at(-1));

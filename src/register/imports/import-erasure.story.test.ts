@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { text } from 'node:stream/consumers';
 import { sha256 } from '#kit/base/ids.ts';
+import { eraseExpiredContacts } from '#register/community/contacts/actions.ts';
+import { readContacts } from '#register/community/contacts/queries.ts';
 import {
   checkColumns,
   confirmImport,
@@ -11,8 +13,6 @@ import {
 import { tablesWith } from '../../../test/harness/tables-with.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
-import { eraseExpiredContacts } from '../contacts/actions.ts';
-import { readContacts } from '../contacts/queries.ts';
 import { summaryWords } from './changes/summary.messages.ts';
 import { importStepsWords } from './steps.messages.ts';
 

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { yearsOfHeading } from '#kit/imports/periods.ts';
+import { wholeHeadcountNote } from '#register/actors/figures/measured-figures.rules.ts';
 import { beginImport, checkColumns, confirmImport } from '../../../test/harness/import-steps.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { story } from '../../../test/harness/world.ts';
-import { wholeHeadcountNote } from '../figures/measured-figures.rules.ts';
 
 const list = [
   'Nom;Effectif 2013;Effectif 2014;CA 2014 (k€)',

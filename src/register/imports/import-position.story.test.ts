@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { parsePosition } from '#register/actors/model/position.rules.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { onPeople } from '../../../test/harness/world.ts';
-import { parsePosition } from '../model/position.rules.ts';
 
 test('a position is read in decimal degrees, latitude first', () => {
   for (const text of ['48.39, -4.49', '48.39,-4.49', '48,39 ; -4,49', '48,39 -4,49', '48.39° N, 4.49° O'])

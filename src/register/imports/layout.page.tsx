@@ -1,8 +1,8 @@
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Crumb } from '#kit/ui/page.tsx';
-import { directoryCrumbs } from '../core/crumbs.page.ts';
-import { importWords } from '../sources/messages.ts';
+import { directoryCrumbs } from '#register/actors/core/crumbs.page.ts';
+import { importWords } from '#register/actors/sources/messages.ts';
 import { findImport, type ImportNow } from './queries.ts';
 
 export const importsPath = '/acteurs/imports';

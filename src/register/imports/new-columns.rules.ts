@@ -21,10 +21,10 @@ import { type ChosenRows, splitNames, withoutPageLinks } from '#kit/imports/rows
 import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import { isSummaryRow } from '#kit/tables/layout.ts';
 import { notCalculated } from '#kit/tables/sheet.ts';
+import { headingKey, linkTypes } from '#register/actors/model/import-fields.rules.ts';
+import { readLayer } from '#register/actors/model/taxonomy.rules.ts';
+import { isGroupHeading } from '#register/team-table/table/groups/rules.ts';
 import { nameKey } from '#sirene/public.ts';
-import { headingKey, linkTypes } from '../model/import-fields.rules.ts';
-import { readLayer } from '../model/taxonomy.rules.ts';
-import { isGroupHeading } from '../table/groups/rules.ts';
 import { columnType, holdsNumbers, unitOf } from './column-types.rules.ts';
 import { raisedField, raisedToDateField } from './column-values.rules.ts';
 import { ownOf } from './own-columns.rules.ts';

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { standingRefusals } from '#kit/imports/mail-refusals/subscribed-since.ts';
 import { noHeader } from '#kit/imports/target.ts';
+import { membersTarget } from '#register/community/memberships/import-target.rules.ts';
 import { tryFile } from '../../../test/harness/import-file.ts';
 import { proposedList } from '../../../test/harness/proposed-list.ts';
-import { membersTarget } from '../memberships/import-target.rules.ts';
 
 async function duesIn(file: string, answers: Record<string, string> = {}): Promise<string> {
   const { open, items } = await tryFile(

@@ -1,4 +1,14 @@
 import assert from 'node:assert/strict';
+import { teamFacts } from '#register/actors/company-facts/facts.queries.ts';
+import { factFormWords, statedTotalWords } from '#register/actors/company-facts/messages.ts';
+import { ownColumns } from '#register/actors/fields/queries.ts';
+import { noFacts } from '#register/actors/figures/data/count-once.rules.ts';
+import { sharedTotal, withReceivedTotal } from '#register/actors/figures/data/shared-fact.rules.ts';
+import { totalRaised } from '#register/actors/figures/data/summary.rules.ts';
+import { refusalsImportPath } from '#register/community/contacts/paths.rules.ts';
+import { readContacts } from '#register/community/contacts/queries.ts';
+import { readMemberships } from '#register/community/memberships/queries.ts';
+import { subscribeSettingsPath } from '#register/community/subscribers/rules.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { checkColumns, confirmImport, sendOwnFile } from '../../../test/harness/import-steps.ts';
 import { previewed } from '../../../test/harness/list-versions.ts';
@@ -7,16 +17,6 @@ import { applyPreview, join, uploadPeople } from '../../../test/harness/subscrib
 import { rowsOf, save } from '../../../test/harness/table-steps.ts';
 import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
-import { teamFacts } from '../company-facts/facts.queries.ts';
-import { factFormWords, statedTotalWords } from '../company-facts/messages.ts';
-import { refusalsImportPath } from '../contacts/paths.rules.ts';
-import { readContacts } from '../contacts/queries.ts';
-import { ownColumns } from '../fields/queries.ts';
-import { noFacts } from '../figure-data/count-once.rules.ts';
-import { sharedTotal, withReceivedTotal } from '../figure-data/shared-fact.rules.ts';
-import { totalRaised } from '../figure-data/summary.rules.ts';
-import { readMemberships } from '../memberships/queries.ts';
-import { subscribeSettingsPath } from '../subscribers/rules.ts';
 import { factImportWords } from './facts.messages.ts';
 
 const enter = (world: World) => world.enter('mandate/territory-lead');

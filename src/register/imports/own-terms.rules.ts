@@ -1,12 +1,12 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
 import type { Vocabulary } from '#kit/imports/target.ts';
-import { unknownSizeKind, unknownSizeLabel } from '../core/unknown-size.rules.ts';
-import type { Field } from '../fields/field.rules.ts';
-import { headingKey, type MappedColumn } from '../model/import-fields.rules.ts';
-import { sectorKey } from '../model/sector-labels.rules.ts';
-import { noParent } from '../model/subdomain.rules.ts';
-import { isDomainName, isStartupDomain, readKind } from '../model/taxonomy.rules.ts';
+import { unknownSizeKind, unknownSizeLabel } from '#register/actors/core/unknown-size.rules.ts';
+import type { Field } from '#register/actors/fields/field.rules.ts';
+import { headingKey, type MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import { sectorKey } from '#register/actors/model/sector-labels.rules.ts';
+import { noParent } from '#register/actors/model/subdomain.rules.ts';
+import { isDomainName, isStartupDomain, readKind } from '#register/actors/model/taxonomy.rules.ts';
 import { suggestedKind } from './kinds/words.rules.ts';
 import { sectorSuggester } from './sector-suggestions.rules.ts';
 

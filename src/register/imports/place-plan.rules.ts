@@ -1,10 +1,15 @@
 import { assert } from '#kit/base/result.ts';
-import { type Choices, shownColumns } from '../actors/values.rules.ts';
-import { newSlug } from '../core/actor.rules.ts';
-import type { Visibility } from '../core/visibility.rules.ts';
-import type { ActorColumns, ActorField, FieldContent, FieldValue } from '../model/actor-fields.rules.ts';
-import type { PlacedLink } from '../model/import-plan.rules.ts';
-import type { ActorSite } from '../model/site.rules.ts';
+import { type Choices, shownColumns } from '#register/actors/actors/values.rules.ts';
+import { newSlug } from '#register/actors/core/actor.rules.ts';
+import type { Visibility } from '#register/actors/core/visibility.rules.ts';
+import type {
+  ActorColumns,
+  ActorField,
+  FieldContent,
+  FieldValue,
+} from '#register/actors/model/actor-fields.rules.ts';
+import type { PlacedLink } from '#register/actors/model/import-plan.rules.ts';
+import type { ActorSite } from '#register/actors/model/site.rules.ts';
 import type { PlannedRow } from './plan-import.rules.ts';
 import { isTeamOnly } from './visibility/rules.ts';
 

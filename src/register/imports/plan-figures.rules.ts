@@ -3,25 +3,25 @@ import type { Result } from '#kit/base/result.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
 import { yearsOfHeading } from '#kit/imports/periods.ts';
 import { notCalculated } from '#kit/tables/sheet.ts';
-import { readBracket } from '../figure-data/bracket.rules.ts';
-import type { ActorFigures, Figure } from '../figure-data/figures.rules.ts';
-import { byShownRule } from '../figure-data/shown.rules.ts';
-import { indicatorOfYear, type TypedIndicator } from '../figures/built-in.rules.ts';
-import { readHeadcount } from '../figures/read-headcount.rules.ts';
-import { type NumberFault, type ReadNumber, readNumber } from '../figures/read-number.rules.ts';
-import { sourceKey as keyOfSource } from '../model/actor-fields.rules.ts';
+import { indicatorOfYear, type TypedIndicator } from '#register/actors/figures/built-in.rules.ts';
+import { readBracket } from '#register/actors/figures/data/bracket.rules.ts';
+import type { ActorFigures, Figure } from '#register/actors/figures/data/figures.rules.ts';
+import { byShownRule } from '#register/actors/figures/data/shown.rules.ts';
+import { readHeadcount } from '#register/actors/figures/read-headcount.rules.ts';
+import { type NumberFault, type ReadNumber, readNumber } from '#register/actors/figures/read-number.rules.ts';
+import { sourceKey as keyOfSource } from '#register/actors/model/actor-fields.rules.ts';
 import {
   type FigureColumn,
   type FigureContent,
   type PlannedFigure,
   sameFigure,
   yearKey,
-} from '../model/figure.rules.ts';
-import type { MappedColumn } from '../model/import-fields.rules.ts';
-import type { ImportSource } from '../model/import-plan.rules.ts';
-import type { RowRemark } from '../model/import-row.rules.ts';
-import { aboutFigure, type Choices, hiderOf } from '../publishing/rules.ts';
-import { headcountField } from '../table/headcount.rules.ts';
+} from '#register/actors/model/figure.rules.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import type { ImportSource } from '#register/actors/model/import-plan.rules.ts';
+import type { RowRemark } from '#register/actors/model/import-row.rules.ts';
+import { aboutFigure, type Choices, hiderOf } from '#register/actors/publishing/rules.ts';
+import { headcountField } from '#register/team-table/table/headcount.rules.ts';
 import type { GivenTo, StandingFigure } from './batches/given.rules.ts';
 import { editRemark } from './changes/export-cells.rules.ts';
 import type { RemovedFigure } from './changes/removed.rules.ts';

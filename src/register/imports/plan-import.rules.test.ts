@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { KnownActor } from '../actors/known-actor.rules.ts';
-import { ActorIndex } from '../actors/name-index.rules.ts';
-import { newSlug } from '../core/actor.rules.ts';
-import type { ActorField, FieldContent, FieldValue } from '../model/actor-fields.rules.ts';
-import { fieldOfHeading } from '../model/import-fields.rules.ts';
+import type { KnownActor } from '#register/actors/actors/known-actor.rules.ts';
+import { ActorIndex } from '#register/actors/actors/name-index.rules.ts';
+import { newSlug } from '#register/actors/core/actor.rules.ts';
+import type { ActorField, FieldContent, FieldValue } from '#register/actors/model/actor-fields.rules.ts';
+import { fieldOfHeading } from '#register/actors/model/import-fields.rules.ts';
 import { GivenByRows } from './batches/given.rules.ts';
 import { listRows } from './batches/row-list.rules.ts';
 import { type ImportTerms, matchRows, type PlannedRow, planRows } from './plan-import.rules.ts';

@@ -4,33 +4,38 @@ import { plainWords } from '#kit/base/text.ts';
 import { CompactList } from '#kit/files/compact-list.ts';
 import type { TemporaryFile } from '#kit/files/temporary-file.ts';
 import { isSummaryRow } from '#kit/tables/layout.ts';
-import type { ContactOwners, KnownActor, Recognised } from '../actors/known-actor.rules.ts';
-import { nameAlerts } from '../actors/name-alerts.rules.ts';
-import { ActorIndex } from '../actors/name-index.rules.ts';
-import { isNotName } from '../actors/not-names.rules.ts';
+import type { ContactOwners, KnownActor, Recognised } from '#register/actors/actors/known-actor.rules.ts';
+import { nameAlerts } from '#register/actors/actors/name-alerts.rules.ts';
+import { ActorIndex } from '#register/actors/actors/name-index.rules.ts';
+import { isNotName } from '#register/actors/actors/not-names.rules.ts';
 import {
   deniedValues,
   differenceOf,
   type Standing,
   shownContent,
   shownValue,
-} from '../actors/values.rules.ts';
-import type { Counting } from '../core/counting.rules.ts';
-import type { Kind } from '../core/vocabulary.rules.ts';
-import { companyKinds } from '../figure-data/fact.rules.ts';
-import { type ActorField, type FieldValue, isDenial, sourceKey } from '../model/actor-fields.rules.ts';
-import type { PlannedFigure } from '../model/figure.rules.ts';
-import { headingKey, type MappedColumn } from '../model/import-fields.rules.ts';
+} from '#register/actors/actors/values.rules.ts';
+import type { Counting } from '#register/actors/core/counting.rules.ts';
+import type { Kind } from '#register/actors/core/vocabulary.rules.ts';
+import { companyKinds } from '#register/actors/figures/data/fact.rules.ts';
+import {
+  type ActorField,
+  type FieldValue,
+  isDenial,
+  sourceKey,
+} from '#register/actors/model/actor-fields.rules.ts';
+import type { PlannedFigure } from '#register/actors/model/figure.rules.ts';
+import { headingKey, type MappedColumn } from '#register/actors/model/import-fields.rules.ts';
 import type {
   Difference,
   ImportSource,
   Outcome,
   PlannedLink,
   StandingLink,
-} from '../model/import-plan.rules.ts';
-import { isAcceptable, isAlert, isFault, type RowRemark } from '../model/import-row.rules.ts';
-import { type GivenSite, type StandingSite, siteStands } from '../model/site.rules.ts';
-import { type CitedSource, sourceOfRow } from '../sources/rules.ts';
+} from '#register/actors/model/import-plan.rules.ts';
+import { isAcceptable, isAlert, isFault, type RowRemark } from '#register/actors/model/import-row.rules.ts';
+import { type GivenSite, type StandingSite, siteStands } from '#register/actors/model/site.rules.ts';
+import { type CitedSource, sourceOfRow } from '#register/actors/sources/rules.ts';
 import type { GivenTo } from './batches/given.rules.ts';
 import { inRowBatches } from './batches/limits.rules.ts';
 import { addressRemarks, type ListRow, type RowList } from './batches/row-list.rules.ts';

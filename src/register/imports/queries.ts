@@ -5,20 +5,20 @@ import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { ReadDb, Tx } from '#kit/db/database.ts';
 import type { SheetsSeen } from '#kit/tables/read-sheets.ts';
 import type { SheetKind } from '#kit/tables/upload.ts';
-import { holdValues } from '../actors/values.queries.ts';
-import type { Mark } from '../core/actor.rules.ts';
-import type { Kind } from '../core/vocabulary.rules.ts';
-import type { MappedColumn } from '../model/import-fields.rules.ts';
+import { holdValues } from '#register/actors/actors/values.queries.ts';
+import type { Mark } from '#register/actors/core/actor.rules.ts';
+import type { Kind } from '#register/actors/core/vocabulary.rules.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
 import type {
   Difference,
   DifferenceKind,
   ImportSource,
   Outcome,
   PlannedLink,
-} from '../model/import-plan.rules.ts';
-import { type ImportState, leftOutCodes, type RowRemark } from '../model/import-row.rules.ts';
-import type { GivenSite } from '../model/site.rules.ts';
-import type { ImportTables, OutcomeCounts } from '../model/tables.ts';
+} from '#register/actors/model/import-plan.rules.ts';
+import { type ImportState, leftOutCodes, type RowRemark } from '#register/actors/model/import-row.rules.ts';
+import type { GivenSite } from '#register/actors/model/site.rules.ts';
+import type { ImportTables, OutcomeCounts } from '#register/actors/model/tables.ts';
 import { batchLimits } from './batches/limits.rules.ts';
 
 /** How a sheet was read, once somebody chose. */

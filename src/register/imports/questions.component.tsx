@@ -3,8 +3,8 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { SelectField, TextField } from '#kit/forms/fields.tsx';
 import type { FieldState } from '#kit/imports/choices-form.tsx';
 import type { Review } from '#kit/imports/review.ts';
-import { inclusionWords } from '../core/profile.messages.ts';
-import { inclusionReasons, readContent } from '../model/inclusion.rules.ts';
+import { inclusionWords } from '#register/actors/core/profile.messages.ts';
+import { inclusionReasons, readContent } from '#register/actors/model/inclusion.rules.ts';
 import { factImportWords } from './facts.messages.ts';
 
 interface Props {

@@ -5,11 +5,11 @@ import { readLink, readWebsite } from '#kit/base/web-address.ts';
 import { cleanCell, readDate } from '#kit/fields/cells.ts';
 import { choiceFaults } from '#kit/imports/answers.ts';
 import { askMissingColumns } from '#kit/imports/doubts.ts';
-import { importFieldNames } from '../actors/fields.messages.ts';
-import { nameAlerts } from '../actors/name-alerts.rules.ts';
-import { readDomains } from '../model/sector-names.rules.ts';
-import { ownFieldContent } from '../model/subdomain.rules.ts';
-import { partsOf, readKind, readLayer } from '../model/taxonomy.rules.ts';
+import { importFieldNames } from '#register/actors/actors/fields.messages.ts';
+import { nameAlerts } from '#register/actors/actors/name-alerts.rules.ts';
+import { readDomains } from '#register/actors/model/sector-names.rules.ts';
+import { ownFieldContent } from '#register/actors/model/subdomain.rules.ts';
+import { partsOf, readKind, readLayer } from '#register/actors/model/taxonomy.rules.ts';
 import { actorsColumnFaults, actorsTarget } from './actors-target.rules.ts';
 import { proposeChoices } from './choices.rules.ts';
 

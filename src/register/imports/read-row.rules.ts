@@ -5,25 +5,25 @@ import { earliestDay, type PartialDate } from '#kit/dates/partial-date.ts';
 import { type CleanCell, cleanCell, isPlaceholderDate, readDate } from '#kit/fields/cells.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
 import { notCalculated } from '#kit/tables/sheet.ts';
-import { isNoName, splitFormerNames } from '#sirene/public.ts';
-import { readSiren } from '../actors/identifier.rules.ts';
-import { unknownSizeKind } from '../core/unknown-size.rules.ts';
-import type { Kind, RelationType } from '../core/vocabulary.rules.ts';
-import type { ActorField, FieldContent } from '../model/actor-fields.rules.ts';
+import { readSiren } from '#register/actors/actors/identifier.rules.ts';
+import { unknownSizeKind } from '#register/actors/core/unknown-size.rules.ts';
+import type { Kind, RelationType } from '#register/actors/core/vocabulary.rules.ts';
+import type { ActorField, FieldContent } from '#register/actors/model/actor-fields.rules.ts';
 import {
   gatheredFields,
   headingKey,
   type ImportField,
   linkTypes,
   type MappedColumn,
-} from '../model/import-fields.rules.ts';
-import type { RowRemark } from '../model/import-row.rules.ts';
-import { readInclusion } from '../model/inclusion.rules.ts';
-import { parsePosition, readPosition } from '../model/position.rules.ts';
-import { readDomains } from '../model/sector-names.rules.ts';
-import type { GivenSite } from '../model/site.rules.ts';
-import { partsOf, readKind, readLayer } from '../model/taxonomy.rules.ts';
-import { type RowOrigin, readOrigin } from '../sources/rules.ts';
+} from '#register/actors/model/import-fields.rules.ts';
+import type { RowRemark } from '#register/actors/model/import-row.rules.ts';
+import { readInclusion } from '#register/actors/model/inclusion.rules.ts';
+import { parsePosition, readPosition } from '#register/actors/model/position.rules.ts';
+import { readDomains } from '#register/actors/model/sector-names.rules.ts';
+import type { GivenSite } from '#register/actors/model/site.rules.ts';
+import { partsOf, readKind, readLayer } from '#register/actors/model/taxonomy.rules.ts';
+import { type RowOrigin, readOrigin } from '#register/actors/sources/rules.ts';
+import { isNoName, splitFormerNames } from '#sirene/public.ts';
 import { dateText, holdsDates } from './column-values.rules.ts';
 import { areasOf, departmentsOfRow, type RowSide, sideOfRow } from './perimeter/side.rules.ts';
 import { rowPlace } from './places/row.rules.ts';

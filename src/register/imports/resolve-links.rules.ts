@@ -1,8 +1,8 @@
 import { splitNames } from '#kit/imports/rows.ts';
-import type { KnownActor } from '../actors/known-actor.rules.ts';
-import type { ActorIndex } from '../actors/name-index.rules.ts';
-import type { NewTarget, PlannedLink, StandingLink } from '../model/import-plan.rules.ts';
-import type { RowRemark } from '../model/import-row.rules.ts';
+import type { KnownActor } from '#register/actors/actors/known-actor.rules.ts';
+import type { ActorIndex } from '#register/actors/actors/name-index.rules.ts';
+import type { NewTarget, PlannedLink, StandingLink } from '#register/actors/model/import-plan.rules.ts';
+import type { RowRemark } from '#register/actors/model/import-row.rules.ts';
 import type { LinkTargets } from './links/targets.rules.ts';
 import type { GivenLink } from './read-row.rules.ts';
 

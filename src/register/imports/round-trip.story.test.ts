@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
 import { toCsv } from '#kit/formats/csv.ts';
+import { readContacts } from '#register/community/contacts/queries.ts';
+import { tableWords } from '#register/team-table/table/messages.ts';
 import { checkColumns, confirmImport, judgeList, sendOwnFile } from '../../../test/harness/import-steps.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople } from '../../../test/harness/world.ts';
-import { readContacts } from '../contacts/queries.ts';
-import { tableWords } from '../table/messages.ts';
 import { summaryWords } from './changes/summary.messages.ts';
 import { identityWords } from './identity/messages.ts';
 import { remarkWords } from './rows.messages.ts';

@@ -1,6 +1,6 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, form, those } from '#kit/http/route-line.ts';
-import { figurePermissions, importPermissions } from '../core/permissions.ts';
+import { figurePermissions, importPermissions } from '#register/actors/core/permissions.ts';
 import { postColumns, showColumns } from './columns.page.tsx';
 import { downloadRefused, postAbandon, postApplication, postUndo, showImport } from './detail.page.tsx';
 import { previewForm, showPreview, showTemplate, uploadForm } from './facts.page.tsx';

@@ -1,6 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
-import type { DifferenceKind, Outcome, PlannedLink } from '../model/import-plan.rules.ts';
-import type { RowCode } from '../model/import-row.rules.ts';
+import type { DifferenceKind, Outcome, PlannedLink } from '#register/actors/model/import-plan.rules.ts';
+import type { RowCode } from '#register/actors/model/import-row.rules.ts';
 
 export const linkKindNames: Readonly<Record<PlannedLink['kind'], Said>> = {
   new: { fr: 'nouveau lien', en: 'new link' },

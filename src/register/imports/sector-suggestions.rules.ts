@@ -1,11 +1,11 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import type { Suggester } from '#kit/imports/target.ts';
-import { domains } from '../core/vocabulary.rules.ts';
-import type { Field } from '../fields/field.rules.ts';
-import { type Filing, fileLabels, namesArea } from '../model/sector-filing.rules.ts';
-import { isListedLabel } from '../model/sector-labels.rules.ts';
-import { sectorNames } from '../model/sector-names.rules.ts';
-import { noParent } from '../model/subdomain.rules.ts';
+import { domains } from '#register/actors/core/vocabulary.rules.ts';
+import type { Field } from '#register/actors/fields/field.rules.ts';
+import { type Filing, fileLabels, namesArea } from '#register/actors/model/sector-filing.rules.ts';
+import { isListedLabel } from '#register/actors/model/sector-labels.rules.ts';
+import { sectorNames } from '#register/actors/model/sector-names.rules.ts';
+import { noParent } from '#register/actors/model/subdomain.rules.ts';
 
 function outcomeOf({ codes, parent }: Filing, labels: ReadonlyMap<string, Said>): Said {
   if (parent === noParent)

@@ -15,10 +15,16 @@ import type { Encoding } from '#kit/tables/encoding.ts';
 import type { SheetsSeen } from '#kit/tables/read-sheets.ts';
 import { SheetFault } from '#kit/tables/sheet.ts';
 import type { SheetKind } from '#kit/tables/upload.ts';
-import { importPermissions } from '../core/permissions.ts';
-import type { ImportSource } from '../model/import-plan.rules.ts';
-import type { ImportTables } from '../model/tables.ts';
-import { type GivenSource, type SourceFault, sourceFaults, sourceOf, withOwnFile } from '../sources/rules.ts';
+import { importPermissions } from '#register/actors/core/permissions.ts';
+import type { ImportSource } from '#register/actors/model/import-plan.rules.ts';
+import type { ImportTables } from '#register/actors/model/tables.ts';
+import {
+  type GivenSource,
+  type SourceFault,
+  sourceFaults,
+  sourceOf,
+  withOwnFile,
+} from '#register/actors/sources/rules.ts';
 import { sheetsOfFile, unpackedSheets } from './choices.actions.ts';
 import { findKeptFile, type ImportNow, type KeptFile } from './queries.ts';
 

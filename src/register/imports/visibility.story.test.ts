@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
 import { toCsv } from '#kit/formats/csv.ts';
+import { visibilities } from '#register/actors/core/visibility.rules.ts';
+import { readContacts } from '#register/community/contacts/queries.ts';
 import { listedNames, saveForm } from '../../../test/harness/actor-steps.ts';
 import { airtableExport, airtableWithProspects } from '../../../test/harness/airtable-export.ts';
 import { caseBytes } from '../../../test/harness/cases.ts';
@@ -11,8 +13,6 @@ import { storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { rowsOf, save } from '../../../test/harness/table-steps.ts';
 import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { onPeople } from '../../../test/harness/world.ts';
-import { readContacts } from '../contacts/queries.ts';
-import { visibilities } from '../core/visibility.rules.ts';
 import { factImportWords } from './facts.messages.ts';
 import { remarkWords } from './rows.messages.ts';
 import { importStepsWords } from './steps.messages.ts';

@@ -7,7 +7,7 @@ import { sittingStates } from '#council/model/sitting-state.rules.ts';
 import { deskWords } from '#council/sittings/desk.messages.ts';
 import { methodPath } from '#evidence/public.ts';
 import { signUpWords } from '#intake/sign-up/messages.ts';
-import { panelWords } from '#register/panel/messages.ts';
+import { panelWords } from '#register/directory/panel/messages.ts';
 import { leadOfNewTerritory, newUser, setUpWith } from '../../../test/harness/site-steps.ts';
 import { onEmpty } from '../../../test/harness/world.ts';
 import type { User } from '../../../test/journey/user.ts';

@@ -4,8 +4,8 @@ import { methodSections } from '#evidence/figures/method.rules.ts';
 import { languages } from '#kit/base/i18n.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
 import { areaNames } from '#kit/context/areas.ts';
-import { type Measurable, measure } from '#register/figures/measure.rules.ts';
-import { perimeterOf } from '#register/places/in-perimeter.rules.ts';
+import { type Measurable, measure } from '#register/actors/figures/measure.rules.ts';
+import { perimeterOf } from '#register/actors/places/in-perimeter.rules.ts';
 import { guideHtml } from './html.component.ts';
 import { readGuide } from './text.queries.ts';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { journalHead } from '#journal/public.ts';
-import { viewWords } from '#register/page-views/messages.ts';
+import { viewWords } from '#register/for-companies/page-views/messages.ts';
 import { countsViews, viewsByMonth, viewsByPage } from '#register/public.ts';
 import { measureNames } from '#reports/content/messages.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { companySettingsPath, joiningPath } from '#register/companies/settings.rules.ts';
-import { joiningWords } from '#register/joining/messages.ts';
+import { companySettingsPath, joiningPath } from '#register/community/companies/settings.rules.ts';
+import { joiningWords } from '#register/for-companies/joining/messages.ts';
+import { publicPath } from '#register/for-companies/submissions/form.page.tsx';
+import { submissionWords } from '#register/for-companies/submissions/messages.ts';
 import { abroadWords } from '#register/public.ts';
-import { publicPath } from '#register/submissions/form.page.tsx';
-import { submissionWords } from '#register/submissions/messages.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { decide, decideAll, openItem } from '../../../test/harness/inbox-steps.ts';
 import { setUpWith } from '../../../test/harness/site-steps.ts';

@@ -2,7 +2,7 @@ const eventPages = `modifier publication annulation suppression import presences
   inscrits/nouvelle inscrits/:registration inscrits/selection/presence inscrits/selection/retrait inscrits/selection/courriel
   invites invites.xlsx invites.csv image questionnaire`;
 
-/** The example has no event and no member: the stories of `src/events` and `src/register/memberships` open these pages. */
+/** The example has no event and no member: the stories of `src/events` and `src/register/community/memberships` open these pages. */
 export const eventSamples: Readonly<Record<string, null>> = {
   '/agenda.ics': null,
   '/agenda/:id': null,

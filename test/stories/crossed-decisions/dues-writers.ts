@@ -1,7 +1,7 @@
 // What writes a membership, with its effect on the separate count, and the tests of the writers that have no move.
 import assert from 'node:assert/strict';
-import { memberWords } from '#register/memberships/messages.ts';
-import { panelWords } from '#register/panel/messages.ts';
+import { memberWords } from '#register/community/memberships/messages.ts';
+import { panelWords } from '#register/directory/panel/messages.ts';
 import { saveForm } from '../../harness/actor-steps.ts';
 import { previewList } from '../../harness/community-steps.ts';
 import { mergeProfiles, separateProfile } from '../../harness/merge-steps.ts';
@@ -71,12 +71,12 @@ function tick(account: Account): Account {
 const imports = [
   `POST ${members}/import`,
   `POST ${members}/import/apercu`,
-  'register/memberships/import/actions.ts',
+  'register/community/memberships/import/actions.ts',
 ];
 
 export const moves: Record<string, Move> = {
   'record an instalment': {
-    routes: [form, patch, 'register/memberships/actions.ts'],
+    routes: [form, patch, 'register/community/memberships/actions.ts'],
     isOffered: (account) => owed(account) > 20,
     play(life, account) {
       account.received += 17;
@@ -92,7 +92,7 @@ export const moves: Record<string, Move> = {
     },
   },
   'mark as paid, perhaps by mistake': {
-    routes: [form, patch, `${table}/cellules.json`, 'register/memberships/cells.actions.ts'],
+    routes: [form, patch, `${table}/cellules.json`, 'register/community/memberships/cells.actions.ts'],
     isOffered: (account) => owed(account) > 0,
     async play(life, account) {
       const before = tick(account);
@@ -139,7 +139,7 @@ export const moves: Record<string, Move> = {
     },
   },
   'lower the dues to what was received': {
-    routes: [`${table}/annulation.json`, 'register/table/undo.actions.ts'],
+    routes: [`${table}/annulation.json`, 'register/team-table/table/undo.actions.ts'],
     isOffered: (account) => owed(account) > 0,
     async play(life, account) {
       const before = structuredClone(account);
@@ -222,7 +222,10 @@ export const moves: Record<string, Move> = {
     },
   },
   'renew, and let the job run': {
-    routes: [`POST ${members}/selection/renouvellement`, 'register/memberships/announcements.actions.ts'],
+    routes: [
+      `POST ${members}/selection/renouvellement`,
+      'register/community/memberships/announcements.actions.ts',
+    ],
     isOffered: always,
     async play({ team, world }, { id }) {
       await team.send(
@@ -237,35 +240,38 @@ const story = (name: string): string => `src/register/${name}.story.test.ts`;
 
 /** The writers that have no move, by the test file that covers them. */
 export const coveredElsewhere: Record<string, string[]> = {
-  'src/register/memberships/payments/repeats.story.test.ts': [
-    'register/memberships/payments/repeats.actions.ts',
+  'src/register/community/memberships/payments/repeats.story.test.ts': [
+    'register/community/memberships/payments/repeats.actions.ts',
   ],
-  [story('memberships/payments/payments')]: [
+  [story('community/memberships/payments/payments')]: [
     `POST ${members}/:id/paiements/nouveau`,
     `POST ${members}/:id/paiements/:payment`,
     'action undo',
     'action receipt',
     'POST /api/v1/memberships',
-    'register/memberships/payments/actions.ts',
-    'register/memberships/payments/writes.actions.ts',
+    'register/community/memberships/payments/actions.ts',
+    'register/community/memberships/payments/writes.actions.ts',
   ],
-  [story('memberships/memberships')]: [`POST ${members}/nouvelle`, `POST ${members}/affichage`],
-  [story('memberships/dues')]: [
+  [story('community/memberships/memberships')]: [`POST ${members}/nouvelle`, `POST ${members}/affichage`],
+  [story('community/memberships/dues')]: [
     `POST ${members}/selection/courriel`,
-    'register/memberships/linking.actions.ts',
-    'register/memberships/reminders.actions.ts',
+    'register/community/memberships/linking.actions.ts',
+    'register/community/memberships/reminders.actions.ts',
   ],
   [story('imports/dues/sheet')]: ['register/imports/undo.actions.ts'],
-  [story('panel/panel')]: [`POST ${members}`, 'action dues'],
-  [story('joining/joining')]: [
+  [story('directory/panel/panel')]: [`POST ${members}`, 'action dues'],
+  [story('for-companies/joining/joining')]: [
     'POST /mon-entreprise/adhesion',
     'POST /territoire/adherer',
-    'register/joining/actions.ts',
-    'register/submissions/memberships.actions.ts',
-    'register/submissions/decisions.actions.ts',
+    'register/for-companies/joining/actions.ts',
+    'register/for-companies/submissions/memberships.actions.ts',
+    'register/for-companies/submissions/decisions.actions.ts',
   ],
-  [story('persons/list')]: ['register/persons/edit.actions.ts', 'register/companies/people.writes.ts'],
-  [story('subscribers/new-address')]: ['register/subscribers/writes.ts'],
+  [story('directory/persons/list')]: [
+    'register/directory/persons/edit.actions.ts',
+    'register/community/companies/people.writes.ts',
+  ],
+  [story('community/subscribers/new-address')]: ['register/community/subscribers/writes.ts'],
   'src/app/api/v1/records.story.test.ts': ['DELETE /api/v1/memberships/:id'],
   'src/app/example-year/example-year.story.test.ts': ['app/example-year/members.example.ts'],
 };

@@ -1,8 +1,8 @@
 // One company's figure of one measure and year, a colleague and a namesake, and what each reader finds of them.
 
 import assert from 'node:assert/strict';
-import { allReports } from '#register/figure-data/fact.rules.ts';
-import { readFigures } from '#register/figure-data/figures.queries.ts';
+import { allReports } from '#register/actors/figures/data/fact.rules.ts';
+import { readFigures } from '#register/actors/figures/data/figures.queries.ts';
 import { factImportWords } from '#register/imports/facts.messages.ts';
 import { signInAs } from '../../harness/company-steps.ts';
 import { importFacts } from '../../harness/fact-steps.ts';

@@ -1,7 +1,7 @@
 // Each writer gives the company a new number for the measure and year, as its form proposes. It may answer how to undo that.
 import assert from 'node:assert/strict';
-import { countingWords } from '#register/counting/messages.ts';
-import { answerWords } from '#register/survey/messages.ts';
+import { answerWords } from '#register/for-companies/survey/messages.ts';
+import { countingWords } from '#register/team-table/counting/messages.ts';
 import { apiAs } from '../../harness/api-client.ts';
 import { addFact } from '../../harness/fact-steps.ts';
 import { someSource } from '../../harness/import-steps.ts';

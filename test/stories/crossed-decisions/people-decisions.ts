@@ -1,7 +1,7 @@
 // What the team or a person decides about a contact or their company. A decision may answer its undo.
 import assert from 'node:assert/strict';
 import { privacyWords } from '#people/privacy/messages.ts';
-import { deletedWords } from '#register/contacts/messages.ts';
+import { deletedWords } from '#register/community/contacts/messages.ts';
 import { saveForm } from '../../harness/actor-steps.ts';
 import { openLink } from '../../harness/claim-steps.ts';
 import { acceptCorrection } from '../../harness/inbox-steps.ts';

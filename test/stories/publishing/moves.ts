@@ -1,8 +1,8 @@
 // To add a writer, add a move: it sends a form, and tells the model what was meant.
 
 import assert from 'node:assert/strict';
-import { ownFigureWords } from '#register/own-page/figures.messages.ts';
-import { ownPageWords } from '#register/own-page/messages.ts';
+import { ownFigureWords } from '#register/for-companies/own-page/figures.messages.ts';
+import { ownPageWords } from '#register/for-companies/own-page/messages.ts';
 import { editWords } from '#reports/editing/messages.ts';
 import { saveForm } from '../../harness/actor-steps.ts';
 import { apiAs } from '../../harness/api-client.ts';

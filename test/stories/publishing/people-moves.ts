@@ -5,7 +5,7 @@ import { sha256 } from '#kit/base/ids.ts';
 import { editorWords } from '#kit/questionnaire/editor/messages.ts';
 import { applicationWords } from '#outreach/applications/messages.ts';
 import { winnerWords } from '#outreach/winners/messages.ts';
-import { ownPageWords } from '#register/own-page/messages.ts';
+import { ownPageWords } from '#register/for-companies/own-page/messages.ts';
 import { saveForm } from '../../harness/actor-steps.ts';
 import { apiAs } from '../../harness/api-client.ts';
 import { eraseAddress } from '../../harness/community-steps.ts';

@@ -1,5 +1,5 @@
 // Organisations with their contacts and facts. Every action is about Arvelle.
-import { contactWords, deletedWords } from '#register/contacts/messages.ts';
+import { contactWords, deletedWords } from '#register/community/contacts/messages.ts';
 import { factImportWords } from '#register/imports/facts.messages.ts';
 import { saveForm } from '../../harness/actor-steps.ts';
 import { addFact, sendFacts } from '../../harness/fact-steps.ts';

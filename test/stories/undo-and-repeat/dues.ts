@@ -1,8 +1,8 @@
 // Arvelle owes 300 €, of which 100 € are received. Every action is about its membership.
 import assert from 'node:assert/strict';
-import { memberWords } from '#register/memberships/messages.ts';
-import { membershipYear } from '#register/memberships/queries.ts';
-import { membersPath } from '#register/memberships/rules.ts';
+import { memberWords } from '#register/community/memberships/messages.ts';
+import { membershipYear } from '#register/community/memberships/queries.ts';
+import { membersPath } from '#register/community/memberships/rules.ts';
 import { mergeProfiles, separateProfile } from '../../harness/merge-steps.ts';
 import { applyPreview, uploadPeople } from '../../harness/subscriber-steps.ts';
 import { rowsOf, save, undo } from '../../harness/table-steps.ts';

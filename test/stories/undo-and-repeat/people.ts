@@ -1,8 +1,8 @@
 // Files of people and of refusals, among people who also subscribe and refuse by themselves.
 import { refusalWords } from '#kit/imports/mail-refusals/messages.ts';
-import { personsPath, refusalsImportPath } from '#register/contacts/paths.rules.ts';
-import { peopleImportWords } from '#register/persons/people-import.messages.ts';
-import { personPaths } from '#register/persons/rules.ts';
+import { personsPath, refusalsImportPath } from '#register/community/contacts/paths.rules.ts';
+import { peopleImportWords } from '#register/directory/persons/people-import.messages.ts';
+import { personPaths } from '#register/directory/persons/rules.ts';
 import { saveForm } from '../../harness/actor-steps.ts';
 import { exported } from '../../harness/list-steps.ts';
 import { storedRow, storedRows } from '../../harness/stored.ts';

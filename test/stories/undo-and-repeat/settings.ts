@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { zipSync } from 'fflate';
 import { uploadWords } from '#kit/imports/messages.ts';
-import { batchWords } from '#register/logos/messages.ts';
-import { actorLogos } from '#register/logos/queries.ts';
+import { batchWords } from '#register/actors/logos/messages.ts';
+import { actorLogos } from '#register/actors/logos/queries.ts';
 import { importLabels, programmeIn, valuesOf } from '../../harness/office-past.ts';
 import { applyPreview } from '../../harness/subscriber-steps.ts';
 import type { SeenPage, Visitor } from '../../harness/visitor.ts';

@@ -1,5 +1,5 @@
 // One sheet of companies, contacts and dues. Arvelle owes 300 €, of which 100 € are received, and Belcaire is only in the sheet.
-import { membershipYear } from '#register/memberships/queries.ts';
+import { membershipYear } from '#register/community/memberships/queries.ts';
 import { confirmImport } from '../../harness/import-steps.ts';
 import { previewed, undo } from '../../harness/list-versions.ts';
 import type { SeenPage } from '../../harness/visitor.ts';

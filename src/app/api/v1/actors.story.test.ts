@@ -4,7 +4,7 @@ import { record } from '#journal/record.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
 import { mainOrganisation } from '#people/public.ts';
-import { createColumn, createTerm } from '#register/fields/create.actions.ts';
+import { createColumn, createTerm } from '#register/actors/fields/create.actions.ts';
 import { ApiClient, apiAs, faultyFields } from '../../../../test/harness/api-client.ts';
 import { countWork } from '../../../../test/harness/count-work.ts';
 import { sqlOn } from '../../../../test/harness/other-file.ts';

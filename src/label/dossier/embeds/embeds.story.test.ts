@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { strFromU8, unzipSync } from 'fflate';
 import { imageRefusals } from '#kit/files/images.ts';
 import { autosaveWords } from '#kit/forms/autosave.messages.ts';
-import { perimeterOf } from '#register/places/in-perimeter.rules.ts';
+import { perimeterOf } from '#register/actors/places/in-perimeter.rules.ts';
 import { saveForm } from '../../../../test/harness/actor-steps.ts';
 import { writeAnswer } from '../../../../test/harness/dossier-steps.ts';
 import { addFact } from '../../../../test/harness/fact-steps.ts';

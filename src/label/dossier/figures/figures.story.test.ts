@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { privateFigureWords, privateFigureRefusals as refusals } from '#evidence/parts.tsx';
-import { observatoryWords } from '#register/dashboards/observatory/messages.ts';
+import { observatoryWords } from '#register/observatory/dashboards/observatory/messages.ts';
 import { saveForm } from '../../../../test/harness/actor-steps.ts';
 import { linkWith } from '../../../../test/harness/corrections.ts';
 import { fileRehearsal, rehearsalFile } from '../../../../test/harness/filed-candidature.ts';

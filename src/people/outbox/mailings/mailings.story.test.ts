@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { MailError } from '#kit/context/mail.ts';
 import { formWords } from '#kit/forms/messages.ts';
 import { mailingsPath, ownMailPath } from '#kit/lists/list.ts';
-import { editWords } from '#register/persons/edit.messages.ts';
+import { editWords } from '#register/directory/persons/edit.messages.ts';
 import { saveForm } from '../../../../test/harness/actor-steps.ts';
 import { apiAs } from '../../../../test/harness/api-client.ts';
 import { eraseAddress, publishEvent } from '../../../../test/harness/community-steps.ts';

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
 import { verifyAll } from '#journal/public.ts';
 import { toCsv } from '#kit/formats/csv.ts';
+import { readChanges } from '#register/team-table/table/changes.queries.ts';
 import { caseBytes } from '../../../../test/harness/cases.ts';
 import {
   checkColumns,
@@ -14,7 +15,6 @@ import { sqlOn } from '../../../../test/harness/other-file.ts';
 import { storedRows } from '../../../../test/harness/stored.ts';
 import { rowsOf, save } from '../../../../test/harness/table-steps.ts';
 import { onPeople, worldOn } from '../../../../test/harness/world.ts';
-import { readChanges } from '../../table/changes.queries.ts';
 import { importStepsWords } from '../steps.messages.ts';
 import { batchLimits } from './limits.rules.ts';
 

@@ -2,10 +2,10 @@
 import { deserialize, serialize } from 'node:v8';
 import type { CellValue } from '#kit/fields/field.ts';
 import { TemporaryFile } from '#kit/files/temporary-file.ts';
-import type { FieldValue } from '../../model/actor-fields.rules.ts';
-import type { FigureContent } from '../../model/figure.rules.ts';
-import type { StandingLink } from '../../model/import-plan.rules.ts';
-import type { StandingSite } from '../../model/site.rules.ts';
+import type { FieldValue } from '#register/actors/model/actor-fields.rules.ts';
+import type { FigureContent } from '#register/actors/model/figure.rules.ts';
+import type { StandingLink } from '#register/actors/model/import-plan.rules.ts';
+import type { StandingSite } from '#register/actors/model/site.rules.ts';
 import type { GivenValue } from '../read-row.rules.ts';
 
 /** What stands of an actor, an indicator and a year, and who said it. */

@@ -2,12 +2,12 @@
 import { type LazySequence, mapWithPauses, withPauses } from '#kit/base/sequence.ts';
 import type { TemporaryFile } from '#kit/files/temporary-file.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
+import { contactOwners } from '#register/actors/actors/finder.queries.ts';
+import type { ContactOwners } from '#register/actors/actors/known-actor.rules.ts';
+import type { ActorIndex } from '#register/actors/actors/name-index.rules.ts';
+import type { RowRemark } from '#register/actors/model/import-row.rules.ts';
+import type { TableReader } from '#register/team-table/table/rows.queries.ts';
 import { legalStandings } from '#sirene/public.ts';
-import { contactOwners } from '../../actors/finder.queries.ts';
-import type { ContactOwners } from '../../actors/known-actor.rules.ts';
-import type { ActorIndex } from '../../actors/name-index.rules.ts';
-import type { RowRemark } from '../../model/import-row.rules.ts';
-import type { TableReader } from '../../table/rows.queries.ts';
 import { type ExportReader, exportReader, isExport } from '../changes/edits.queries.ts';
 import {
   type EarlierFindings,

@@ -4,7 +4,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import type { Progress } from '#kit/jobs/job.ts';
 import { type JobOnRecord, jobOn, takeTurn, workOn } from '#kit/jobs/progress.ts';
 import { progressPage } from '#kit/jobs/progress-page.tsx';
-import { importWords } from '../../sources/messages.ts';
+import { importWords } from '#register/actors/sources/messages.ts';
 import { importCrumbs } from '../layout.page.tsx';
 import type { ImportNow } from '../queries.ts';
 

@@ -5,7 +5,7 @@ import { readRows } from '#kit/imports/rows.ts';
 import { storeSheets } from '#kit/tables/read-sheets.ts';
 import { recentSheets, uploadedSheets } from '#kit/tables/recent-files.ts';
 import { storeSheetRows } from '#kit/tables/stored-rows.ts';
-import { importFieldNames } from '../../actors/fields.messages.ts';
+import { importFieldNames } from '#register/actors/actors/fields.messages.ts';
 import { actorsTarget } from '../actors-target.rules.ts';
 import { proposeChoices } from '../choices.rules.ts';
 import { finalColumns, withPrivateColumns } from '../new-columns.rules.ts';

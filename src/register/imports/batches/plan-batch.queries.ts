@@ -7,21 +7,24 @@ import { present } from '#kit/base/result.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { among, idArray } from '#kit/db/parameters.ts';
-import { standingValues } from '../../actors/values.queries.ts';
-import type { Standing } from '../../actors/values.rules.ts';
-import type { Reader } from '../../core/territory.queries.ts';
-import { confidentialColumns, confidentialYears } from '../../fields/confidential-answers.queries.ts';
-import type { Field } from '../../fields/field.rules.ts';
-import { actorFields, ownColumns, storedActors } from '../../fields/queries.ts';
-import { readFigures } from '../../figure-data/figures.queries.ts';
-import { importedIndicators, type TypedIndicator } from '../../figures/built-in.rules.ts';
-import { readIndicators } from '../../figures/indicators.queries.ts';
-import { standingLinks } from '../../links/links.queries.ts';
-import { standingSites } from '../../links/sites.queries.ts';
-import { type ActorField, sourceKey } from '../../model/actor-fields.rules.ts';
-import { type ContentColumns, contentOf } from '../../model/figure.rules.ts';
-import { readChoices } from '../../publishing/queries.ts';
-import type { TableReader } from '../../table/rows.queries.ts';
+import { standingValues } from '#register/actors/actors/values.queries.ts';
+import type { Standing } from '#register/actors/actors/values.rules.ts';
+import type { Reader } from '#register/actors/core/territory.queries.ts';
+import {
+  confidentialColumns,
+  confidentialYears,
+} from '#register/actors/fields/confidential-answers.queries.ts';
+import type { Field } from '#register/actors/fields/field.rules.ts';
+import { actorFields, ownColumns, storedActors } from '#register/actors/fields/queries.ts';
+import { importedIndicators, type TypedIndicator } from '#register/actors/figures/built-in.rules.ts';
+import { readFigures } from '#register/actors/figures/data/figures.queries.ts';
+import { readIndicators } from '#register/actors/figures/indicators.queries.ts';
+import { standingLinks } from '#register/actors/links/links.queries.ts';
+import { standingSites } from '#register/actors/links/sites.queries.ts';
+import { type ActorField, sourceKey } from '#register/actors/model/actor-fields.rules.ts';
+import { type ContentColumns, contentOf } from '#register/actors/model/figure.rules.ts';
+import { readChoices } from '#register/actors/publishing/queries.ts';
+import type { TableReader } from '#register/team-table/table/rows.queries.ts';
 import { withContacts } from '../changes/contacts.queries.ts';
 import {
   type ActorReader,

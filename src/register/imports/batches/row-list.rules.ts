@@ -3,11 +3,11 @@ import { withPauses } from '#kit/base/sequence.ts';
 import { CompactList } from '#kit/files/compact-list.ts';
 import type { TemporaryFile } from '#kit/files/temporary-file.ts';
 import { trailingNoteCount } from '#kit/tables/layout.ts';
+import { readSite } from '#register/actors/actors/domains.rules.ts';
+import { SiteBearers } from '#register/actors/actors/site-bearers.rules.ts';
+import { headingKey } from '#register/actors/model/import-fields.rules.ts';
+import type { RowRemark } from '#register/actors/model/import-row.rules.ts';
 import { nameForm, nameKey } from '#sirene/public.ts';
-import { readSite } from '../../actors/domains.rules.ts';
-import { SiteBearers } from '../../actors/site-bearers.rules.ts';
-import { headingKey } from '../../model/import-fields.rules.ts';
-import type { RowRemark } from '../../model/import-row.rules.ts';
 import type { ReadRow } from '../read-row.rules.ts';
 
 /** What a row of an export edits, with its cells as the file has them. */

@@ -1,10 +1,10 @@
 import { present } from '#kit/base/result.ts';
 import { withPauses } from '#kit/base/sequence.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { sourceKey } from '../../model/actor-fields.rules.ts';
-import type { ImportSource } from '../../model/import-plan.rules.ts';
-import { storeSource } from '../../sources/actions.ts';
-import { sourceWriter } from '../../sources/batch.actions.ts';
+import { sourceKey } from '#register/actors/model/actor-fields.rules.ts';
+import type { ImportSource } from '#register/actors/model/import-plan.rules.ts';
+import { storeSource } from '#register/actors/sources/actions.ts';
+import { sourceWriter } from '#register/actors/sources/batch.actions.ts';
 import type { PlanOrigin } from '../place-plan.rules.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
 import { inRowBatches } from './limits.rules.ts';

@@ -2,10 +2,14 @@
 import { withPauses } from '#kit/base/sequence.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Choices } from '#kit/imports/target.ts';
-import { removeBenchmark, storeBenchmark, storeCitedAmounts } from '../../benchmark/actions.ts';
-import type { ListCounts } from '../../benchmark/counts.rules.ts';
-import { type CitedAmount, hasBenchmark } from '../../benchmark/queries.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import {
+  removeBenchmark,
+  storeBenchmark,
+  storeCitedAmounts,
+} from '#register/observatory/benchmark/actions.ts';
+import type { ListCounts } from '#register/observatory/benchmark/counts.rules.ts';
+import { type CitedAmount, hasBenchmark } from '#register/observatory/benchmark/queries.ts';
 import type { PlannedFact } from '../facts-plan.rules.ts';
 import type { ActorIds } from '../place-plan.rules.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';

@@ -1,10 +1,10 @@
 import type { VNode } from 'preact';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import { comparisonPath } from '../../benchmark/comparison.rules.ts';
-import { comparisonWords } from '../../benchmark/page.messages.ts';
-import { hasBenchmark } from '../../benchmark/queries.ts';
-import type { ImportSource } from '../../model/import-plan.rules.ts';
+import type { ImportSource } from '#register/actors/model/import-plan.rules.ts';
+import { comparisonPath } from '#register/observatory/benchmark/comparison.rules.ts';
+import { comparisonWords } from '#register/observatory/benchmark/page.messages.ts';
+import { hasBenchmark } from '#register/observatory/benchmark/queries.ts';
 import { citesPublicSource } from '../visibility/rules.ts';
 
 /** Says that a list also gives a comparison, and leads to it once the list is imported. */

@@ -3,22 +3,22 @@ import { withPauses } from '#kit/base/sequence.ts';
 import { plainWords } from '#kit/base/text.ts';
 import { cleanCell, readDate } from '#kit/fields/cells.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
-import { foldDistrict, nameKey } from '#sirene/public.ts';
-import { ActorIndex } from '../../actors/name-index.rules.ts';
+import { ActorIndex } from '#register/actors/actors/name-index.rules.ts';
+import { isAbroad } from '#register/actors/core/country.rules.ts';
+import type { Kind } from '#register/actors/core/vocabulary.rules.ts';
+import { companyKinds, type FactContent, isYearTotal } from '#register/actors/figures/data/fact.rules.ts';
+import { raisedToDateCode } from '#register/actors/figures/data/figures.rules.ts';
+import { readNumber } from '#register/actors/figures/read-number.rules.ts';
+import type { ImportField, MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import { partsOf, readKind } from '#register/actors/model/taxonomy.rules.ts';
 import {
   countCompanies,
   coversCountry,
   type ListCounts,
   type ListedCompany,
   toDate,
-} from '../../benchmark/counts.rules.ts';
-import { isAbroad } from '../../core/country.rules.ts';
-import type { Kind } from '../../core/vocabulary.rules.ts';
-import { companyKinds, type FactContent, isYearTotal } from '../../figure-data/fact.rules.ts';
-import { raisedToDateCode } from '../../figure-data/figures.rules.ts';
-import { readNumber } from '../../figures/read-number.rules.ts';
-import type { ImportField, MappedColumn } from '../../model/import-fields.rules.ts';
-import { partsOf, readKind } from '../../model/taxonomy.rules.ts';
+} from '#register/observatory/benchmark/counts.rules.ts';
+import { foldDistrict, nameKey } from '#sirene/public.ts';
 import { raisedCode } from '../column-values.rules.ts';
 import { type FactsDraft, readFileFacts } from '../facts/read-rows.rules.ts';
 import { locationReader } from '../perimeter/questions.rules.ts';

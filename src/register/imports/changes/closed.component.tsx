@@ -4,7 +4,7 @@ import { counted } from '#kit/base/grammar.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { FoldedRows, rowsInSight } from '#kit/imports/folded-rows.tsx';
-import { tablePath } from '../../table/change.rules.ts';
+import { tablePath } from '#register/team-table/table/change.rules.ts';
 import type { Departures } from './same-list.queries.ts';
 import { summaryWords } from './summary.messages.ts';
 

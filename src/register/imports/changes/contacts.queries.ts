@@ -3,18 +3,18 @@ import { cleanCell } from '#kit/fields/cells.ts';
 import { addressesOf } from '#kit/imports/person-columns.ts';
 import { fullName } from '#kit/imports/person-names.ts';
 import { compareNames, readErasedPeople } from '#people/public.ts';
-import { correctedHash } from '../../contacts/corrected.rules.ts';
+import type { Reader } from '#register/actors/core/territory.queries.ts';
+import type { ImportField, MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import type { RowRemark } from '#register/actors/model/import-row.rules.ts';
+import { addressFaults } from '#register/actors/updates/claims.rules.ts';
+import { correctedHash } from '#register/community/contacts/corrected.rules.ts';
 import {
   type Contact,
   correctedAddresses,
   editedContacts,
   readContacts,
   removedAddresses,
-} from '../../contacts/queries.ts';
-import type { Reader } from '../../core/territory.queries.ts';
-import type { ImportField, MappedColumn } from '../../model/import-fields.rules.ts';
-import type { RowRemark } from '../../model/import-row.rules.ts';
-import { addressFaults } from '../../updates/claims.rules.ts';
+} from '#register/community/contacts/queries.ts';
 import { contactGroups } from '../contact-columns.rules.ts';
 import { type PlannedRow, storedIds } from '../plan-import.rules.ts';
 import { replaceableContacts, withMainContact } from '../versions/main-contact.queries.ts';

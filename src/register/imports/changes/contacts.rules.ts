@@ -1,5 +1,5 @@
-import { isContactKey } from '../../contacts/cells.rules.ts';
-import { fieldOfHeading, type MappedColumn } from '../../model/import-fields.rules.ts';
+import { fieldOfHeading, type MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import { isContactKey } from '#register/community/contacts/cells.rules.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
 
 /** A payment's reference is not among the cells that are kept, since it may name a person. */

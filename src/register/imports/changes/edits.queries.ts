@@ -2,28 +2,33 @@
 
 import { withPauses } from '#kit/base/sequence.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
-import type { ActorIndex } from '../../actors/name-index.rules.ts';
-import type { Standing } from '../../actors/values.rules.ts';
-import { unknownSizeKind } from '../../core/unknown-size.rules.ts';
-import { sectorField, shippedField } from '../../fields/describe.rules.ts';
-import type { Field, StoredActor } from '../../fields/field.rules.ts';
-import { communeValue } from '../../fields/parse.rules.ts';
-import { editFaults, ownColumns, storedActors } from '../../fields/queries.ts';
-import { readVersion } from '../../fields/version.rules.ts';
-import { withBuiltIn } from '../../figures/built-in.rules.ts';
-import { readIndicators } from '../../figures/indicators.queries.ts';
-import { isMembershipKey, membershipColumns } from '../../memberships/cells.rules.ts';
-import { isYear } from '../../memberships/rules.ts';
-import { sameContent } from '../../model/actor-fields.rules.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
-import type { Difference } from '../../model/import-plan.rules.ts';
-import { isAlert, type RowRemark } from '../../model/import-row.rules.ts';
-import { raisedEditFaults } from '../../table/amounts/queries.ts';
-import type { ChangedCell } from '../../table/change.rules.ts';
-import { isFigure } from '../../table/columns.rules.ts';
-import { withFigures } from '../../table/figures.queries.ts';
-import { linkColumns, withLinkParser } from '../../table/links/rules.ts';
-import { readActors, readTableFields, readTableYears, type TableReader } from '../../table/rows.queries.ts';
+import type { ActorIndex } from '#register/actors/actors/name-index.rules.ts';
+import type { Standing } from '#register/actors/actors/values.rules.ts';
+import { unknownSizeKind } from '#register/actors/core/unknown-size.rules.ts';
+import { sectorField, shippedField } from '#register/actors/fields/describe.rules.ts';
+import type { Field, StoredActor } from '#register/actors/fields/field.rules.ts';
+import { communeValue } from '#register/actors/fields/parse.rules.ts';
+import { editFaults, ownColumns, storedActors } from '#register/actors/fields/queries.ts';
+import { readVersion } from '#register/actors/fields/version.rules.ts';
+import { withBuiltIn } from '#register/actors/figures/built-in.rules.ts';
+import { readIndicators } from '#register/actors/figures/indicators.queries.ts';
+import { sameContent } from '#register/actors/model/actor-fields.rules.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import type { Difference } from '#register/actors/model/import-plan.rules.ts';
+import { isAlert, type RowRemark } from '#register/actors/model/import-row.rules.ts';
+import { isMembershipKey, membershipColumns } from '#register/community/memberships/cells.rules.ts';
+import { isYear } from '#register/community/memberships/rules.ts';
+import { raisedEditFaults } from '#register/team-table/table/amounts/queries.ts';
+import type { ChangedCell } from '#register/team-table/table/change.rules.ts';
+import { isFigure } from '#register/team-table/table/columns.rules.ts';
+import { withFigures } from '#register/team-table/table/figures.queries.ts';
+import { linkColumns, withLinkParser } from '#register/team-table/table/links/rules.ts';
+import {
+  readActors,
+  readTableFields,
+  readTableYears,
+  type TableReader,
+} from '#register/team-table/table/rows.queries.ts';
 import type { ExportEdits } from '../batches/row-list.rules.ts';
 import { givesUnknownSize, withoutAssumedSize } from '../kinds/plan.rules.ts';
 import { filledColumns } from '../own-columns.rules.ts';

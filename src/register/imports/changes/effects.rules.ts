@@ -1,8 +1,8 @@
 // What each value of a row does to what is shown, for the counts of a preview.
 
-import { unknownSizeKind } from '../../core/unknown-size.rules.ts';
-import type { DifferenceKind } from '../../model/import-plan.rules.ts';
-import type { RowRemark } from '../../model/import-row.rules.ts';
+import { unknownSizeKind } from '#register/actors/core/unknown-size.rules.ts';
+import type { DifferenceKind } from '#register/actors/model/import-plan.rules.ts';
+import type { RowRemark } from '#register/actors/model/import-row.rules.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
 
 function effectOf({ code, edit, own, replaced }: RowRemark): DifferenceKind | null {

@@ -7,9 +7,9 @@ import {
 } from '#kit/imports/mail-refusals/subscribed-since.ts';
 import type { Review } from '#kit/imports/review.ts';
 import { unrecordedRefusals } from '#people/public.ts';
-import { subscribedAmong } from '../../contacts/subscribed.queries.ts';
-import type { Reader } from '../../core/territory.queries.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
+import type { Reader } from '#register/actors/core/territory.queries.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import { subscribedAmong } from '#register/community/contacts/subscribed.queries.ts';
 import { batchLimits } from '../batches/limits.rules.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
 import { refusalsOfActorRow } from './mail-refusals.rules.ts';

@@ -1,7 +1,7 @@
 import { type MailRefusal, refusalsOfRow } from '#kit/imports/mail-refusals/rows.ts';
 import { mailStatusExportName } from '#people/public.ts';
-import { readVersion } from '../../fields/version.rules.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
+import { readVersion } from '#register/actors/fields/version.rules.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
 
 function isExportedStatus({ heading }: MappedColumn): boolean {
   return heading === mailStatusExportName.fr || heading === mailStatusExportName.en;

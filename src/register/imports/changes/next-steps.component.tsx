@@ -1,9 +1,9 @@
 import type { VNode } from 'preact';
 import { may } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { registerPermissions } from '../../core/permissions.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
-import { FillLayersLink } from '../../settings/layers.component.tsx';
+import { registerPermissions } from '#register/actors/core/permissions.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import { FillLayersLink } from '#register/observatory/settings/layers.component.tsx';
 
 const words = {
   hidden: {

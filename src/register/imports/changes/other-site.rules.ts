@@ -1,7 +1,7 @@
 import type { Sequence } from '#kit/base/sequence.ts';
 import type { ChosenRows } from '#kit/imports/rows.ts';
 import type { Choices } from '#kit/imports/target.ts';
-import type { SourceField } from '../../model/import-fields.rules.ts';
+import type { SourceField } from '#register/actors/model/import-fields.rules.ts';
 
 interface Site {
   /** The territory's address, as its public files give it. */

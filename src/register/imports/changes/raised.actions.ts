@@ -1,10 +1,10 @@
 import { GroupedList } from '#kit/files/grouped-list.ts';
 import type { TemporaryFile } from '#kit/files/temporary-file.ts';
-import type { ChangedCell } from '../../fields/change.rules.ts';
-import { writeChanges } from '../../fields/values.actions.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
-import { writeAmounts } from '../../table/amounts/actions.ts';
-import { type Writer, writeCells } from '../../table/change.actions.ts';
+import type { ChangedCell } from '#register/actors/fields/change.rules.ts';
+import { writeChanges } from '#register/actors/fields/values.actions.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import { writeAmounts } from '#register/team-table/table/amounts/actions.ts';
+import { type Writer, writeCells } from '#register/team-table/table/change.actions.ts';
 import { batchLimits } from '../batches/limits.rules.ts';
 import type { RowSources } from '../batches/row-sources.actions.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';

@@ -1,13 +1,13 @@
 // A list's column of a year's funds raised. Its cells are written as edits of the table, which stores the year's total.
 import { cleanCell } from '#kit/fields/cells.ts';
 import { notCalculated } from '#kit/tables/sheet.ts';
-import { smallestDeal } from '../../company-facts/read-fact.rules.ts';
-import type { StoredActor } from '../../fields/field.rules.ts';
-import { readNumber } from '../../figures/read-number.rules.ts';
-import { type FigureColumn, yearKey } from '../../model/figure.rules.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
-import type { RowRemark } from '../../model/import-row.rules.ts';
-import { yearlyAmountField } from '../../table/amounts/rules.ts';
+import { smallestDeal } from '#register/actors/company-facts/read-fact.rules.ts';
+import type { StoredActor } from '#register/actors/fields/field.rules.ts';
+import { readNumber } from '#register/actors/figures/read-number.rules.ts';
+import { type FigureColumn, yearKey } from '#register/actors/model/figure.rules.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import type { RowRemark } from '#register/actors/model/import-row.rules.ts';
+import { yearlyAmountField } from '#register/team-table/table/amounts/rules.ts';
 import type { GivenTo } from '../batches/given.rules.ts';
 import { raisedCode } from '../column-values.rules.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { conversionNote } from '#kit/imports/pacific-francs.ts';
 import { totalWords } from '#kit/imports/preview-totals.tsx';
 import { questionName } from '#kit/imports/questions.ts';
+import { raisedFaults } from '#register/team-table/table/amounts/faults.rules.ts';
 import { saveForm } from '../../../../test/harness/actor-steps.ts';
 import { importFacts } from '../../../../test/harness/fact-steps.ts';
 import { checkColumns, confirmImport, sendOwnFile } from '../../../../test/harness/import-steps.ts';
@@ -10,7 +11,6 @@ import { storedRows } from '../../../../test/harness/stored.ts';
 import { rowsOf, save } from '../../../../test/harness/table-steps.ts';
 import type { SeenPage } from '../../../../test/harness/visitor.ts';
 import { onPeople } from '../../../../test/harness/world.ts';
-import { raisedFaults } from '../../table/amounts/faults.rules.ts';
 import { remarkWords } from '../rows.messages.ts';
 import { importStepsWords } from '../steps.messages.ts';
 

@@ -1,9 +1,9 @@
 // What the team corrected or withdrew, which a file that repeats it must not bring back. Undoing an import is no correction.
 import { sql } from 'kysely';
 import { among, idArray } from '#kit/db/parameters.ts';
-import type { Reader } from '../../core/territory.queries.ts';
-import { indicatorType } from '../../figure-data/figures.queries.ts';
-import { type ContentColumns, contentOf } from '../../model/figure.rules.ts';
+import type { Reader } from '#register/actors/core/territory.queries.ts';
+import { indicatorType } from '#register/actors/figures/data/figures.queries.ts';
+import { type ContentColumns, contentOf } from '#register/actors/model/figure.rules.ts';
 import type { RemovedFact, RemovedFigure } from './removed.rules.ts';
 
 const removedFigure = sql`f.id in (select figure_id from register.figure_withdrawal where import_id is null

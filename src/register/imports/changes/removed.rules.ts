@@ -1,8 +1,8 @@
 // What a file must not bring back: values that the team removed, and those that a company made confidential.
-import type { FactContent } from '../../figure-data/fact.rules.ts';
-import type { FigureContent } from '../../model/figure.rules.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
-import type { RowRemark } from '../../model/import-row.rules.ts';
+import type { FactContent } from '#register/actors/figures/data/fact.rules.ts';
+import type { FigureContent } from '#register/actors/model/figure.rules.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import type { RowRemark } from '#register/actors/model/import-row.rules.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
 
 export interface RemovedFigure {

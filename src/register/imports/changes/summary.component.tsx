@@ -8,11 +8,11 @@ import { FoldedRows, rowsInSight } from '#kit/imports/folded-rows.tsx';
 import { refusalWords } from '#kit/imports/mail-refusals/messages.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { PageLinks } from '#kit/ui/paged.tsx';
-import { actorFieldNames } from '../../actors/fields.messages.ts';
-import { contentText } from '../../actors/values.component.tsx';
-import { factWords } from '../../company-facts/messages.ts';
-import { ActorLink } from '../../core/actor-link.component.tsx';
-import { outwardNames } from '../../links/links.rules.ts';
+import { actorFieldNames } from '#register/actors/actors/fields.messages.ts';
+import { contentText } from '#register/actors/actors/values.component.tsx';
+import { factWords } from '#register/actors/company-facts/messages.ts';
+import { ActorLink } from '#register/actors/core/actor-link.component.tsx';
+import { outwardNames } from '#register/actors/links/links.rules.ts';
 import {
   isAcceptable,
   isAlert,
@@ -20,8 +20,8 @@ import {
   isNotLocal,
   type RowCode,
   type RowRemark,
-} from '../../model/import-row.rules.ts';
-import { tablePath } from '../../table/change.rules.ts';
+} from '#register/actors/model/import-row.rules.ts';
+import { tablePath } from '#register/team-table/table/change.rules.ts';
 import { nameInRow } from '../detail.component.tsx';
 import type { ImportNow, ImportRow, Judged } from '../queries.ts';
 import { figureText, remarkText } from '../remarks.component.tsx';

@@ -1,6 +1,6 @@
 import { sql } from 'kysely';
-import type { Reader } from '../../core/territory.queries.ts';
-import { acceptableCodes, type RowCode } from '../../model/import-row.rules.ts';
+import type { Reader } from '#register/actors/core/territory.queries.ts';
+import { acceptableCodes, type RowCode } from '#register/actors/model/import-row.rules.ts';
 import { type ImportNow, isWorthShowing } from '../queries.ts';
 
 export interface RemarkCount {

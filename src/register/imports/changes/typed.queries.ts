@@ -2,7 +2,7 @@
 import { sql } from 'kysely';
 import { among, idArray } from '#kit/db/parameters.ts';
 import type { CellValue } from '#kit/fields/field.ts';
-import type { Reader } from '../../core/territory.queries.ts';
+import type { Reader } from '#register/actors/core/territory.queries.ts';
 
 /** By actor, the last value that a list gave to each cell. An actor that no import named is absent. */
 export type ImportedValues = ReadonlyMap<string, ReadonlyMap<string, CellValue>>;

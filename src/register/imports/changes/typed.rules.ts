@@ -1,7 +1,7 @@
 // A value that was typed or accepted since the last import stays, unless the team ticks its row in the preview.
 import { type CellValue, sameValue } from '#kit/fields/field.ts';
-import type { RowRemark } from '../../model/import-row.rules.ts';
-import { yearlyAmountOf } from '../../table/amounts/rules.ts';
+import type { RowRemark } from '#register/actors/model/import-row.rules.ts';
+import { yearlyAmountOf } from '#register/team-table/table/amounts/rules.ts';
 import type { GivenTo } from '../batches/given.rules.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
 

@@ -5,8 +5,8 @@ import { yearsOfHeading } from '#kit/imports/periods.ts';
 import { cellWords, headingWords } from '#kit/imports/status-words.ts';
 import type { ColumnChoice, ImportTarget, TargetField, Vocabulary } from '#kit/imports/target.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
-import { membersTarget } from '../../memberships/import-target.rules.ts';
-import { statusOf } from '../../memberships/payment-words.rules.ts';
+import { membersTarget } from '#register/community/memberships/import-target.rules.ts';
+import { statusOf } from '#register/community/memberships/payment-words.rules.ts';
 
 /** Starts the name of a field of the import of members, in a list of organisations. */
 export const duesPrefix = 'dues:';

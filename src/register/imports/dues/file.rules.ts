@@ -10,7 +10,7 @@ import type { Review } from '#kit/imports/review.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
 import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
 import { type Choices, type ColumnChoice, fieldOf } from '#kit/imports/target.ts';
-import { yearChoices } from '../../memberships/import-years.rules.ts';
+import { yearChoices } from '#register/community/memberships/import-years.rules.ts';
 import {
   datesMembership,
   duesPrefix,

@@ -3,7 +3,7 @@ import type { Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { Questions } from '#kit/imports/questions.ts';
 import { answeredChoices, type Review } from '#kit/imports/review.ts';
-import { isAcceptable } from '../../model/import-row.rules.ts';
+import { isAcceptable } from '#register/actors/model/import-row.rules.ts';
 import { actorsColumnFaults } from '../actors-target.rules.ts';
 import { finalColumns } from '../new-columns.rules.ts';
 import { planWithChoices } from '../preview.actions.ts';

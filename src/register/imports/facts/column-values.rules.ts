@@ -7,7 +7,7 @@ import { namesRunningTotal } from '#kit/imports/periods.ts';
 import { splitNames } from '#kit/imports/rows.ts';
 import { headingWords } from '#kit/imports/status-words.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
-import { readMoney } from '../../company-facts/read-fact.rules.ts';
+import { readMoney } from '#register/actors/company-facts/read-fact.rules.ts';
 import { namesBuyers } from './acquisitions.rules.ts';
 
 const stageWords =

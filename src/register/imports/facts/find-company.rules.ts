@@ -2,11 +2,11 @@
 import { sirenIn } from '#kit/base/siren.ts';
 import { saysNothing } from '#kit/base/unknown-words.ts';
 import { questionName } from '#kit/imports/questions.ts';
-import type { ContactOwners, KnownActor } from '../../actors/known-actor.rules.ts';
-import { isSentence } from '../../actors/name-alerts.rules.ts';
-import type { ActorIndex } from '../../actors/name-index.rules.ts';
-import { isNotName } from '../../actors/not-names.rules.ts';
-import type { NotLocalCode } from '../../model/import-row.rules.ts';
+import type { ContactOwners, KnownActor } from '#register/actors/actors/known-actor.rules.ts';
+import { isSentence } from '#register/actors/actors/name-alerts.rules.ts';
+import type { ActorIndex } from '#register/actors/actors/name-index.rules.ts';
+import { isNotName } from '#register/actors/actors/not-names.rules.ts';
+import type { NotLocalCode } from '#register/actors/model/import-row.rules.ts';
 import type { FactsTable, TableRow } from '../facts-table.rules.ts';
 import type { RowLocation } from '../perimeter/side.rules.ts';
 import type { RowFaultCode } from './left-out.rules.ts';

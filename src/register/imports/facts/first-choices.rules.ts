@@ -2,7 +2,7 @@ import { samplesOf } from '#kit/imports/column-values.ts';
 import { proposeColumns, sampleRows } from '#kit/imports/propose.ts';
 import type { Choices, ImportTarget } from '#kit/imports/target.ts';
 import type { SheetHead } from '#kit/tables/read-sheets.ts';
-import { parseFactType } from '../../company-facts/read-fact.rules.ts';
+import { parseFactType } from '#register/actors/company-facts/read-fact.rules.ts';
 import { monthsYearField } from '../facts-table.rules.ts';
 import { holdsFacts } from '../facts-target.rules.ts';
 import { newCompaniesField } from './new-companies.rules.ts';

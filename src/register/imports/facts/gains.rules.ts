@@ -1,13 +1,13 @@
 // What the totals gain from a file of facts. It applies the rule of the totals before and after, so the two cannot disagree.
 import type { Cents } from '#kit/base/money.ts';
-import { countOnce } from '../../figure-data/count-once.rules.ts';
+import { countOnce } from '#register/actors/figures/data/count-once.rules.ts';
 import {
   type FactContent,
   type FactReport,
   type FactType,
   isYearTotal,
-} from '../../figure-data/fact.rules.ts';
-import type { ImportSource } from '../../model/import-plan.rules.ts';
+} from '#register/actors/figures/data/fact.rules.ts';
+import type { ImportSource } from '#register/actors/model/import-plan.rules.ts';
 
 const totalledTypes: readonly FactType[] = ['round', 'grant', 'debt', 'exit', 'turnover', 'net_turnover'];
 

@@ -1,7 +1,7 @@
 // The rows and cells of a file of facts that are not imported, and why.
 import { CompactList } from '#kit/files/compact-list.ts';
-import type { FactFaultCode } from '../../company-facts/read-fact.rules.ts';
-import { isNotLocal } from '../../model/import-row.rules.ts';
+import type { FactFaultCode } from '#register/actors/company-facts/read-fact.rules.ts';
+import { isNotLocal } from '#register/actors/model/import-row.rules.ts';
 import type { RowFault, TableFaultCode } from '../facts-table.rules.ts';
 
 export type RowFaultCode =

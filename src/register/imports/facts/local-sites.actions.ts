@@ -1,7 +1,7 @@
-import { profilesNow } from '../../actors/lookup.queries.ts';
-import { countingKey } from '../../core/counting.rules.ts';
-import { writeFields } from '../../fields/values.actions.ts';
-import type { Writer } from '../../table/change.actions.ts';
+import { profilesNow } from '#register/actors/actors/lookup.queries.ts';
+import { countingKey } from '#register/actors/core/counting.rules.ts';
+import { writeFields } from '#register/actors/fields/values.actions.ts';
+import type { Writer } from '#register/team-table/table/change.actions.ts';
 import type { FactsLayout } from '../facts-table.rules.ts';
 import { localSitesOf } from './row-company.rules.ts';
 import { townContext } from './towns.queries.ts';

@@ -4,19 +4,19 @@ import { record } from '#journal/record.ts';
 import { verifyRecords } from '#journal/verification.queries.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { ok } from '#kit/base/result.ts';
+import {
+  companiesWithConfidentialFacts,
+  companiesWithPublicFacts,
+} from '#register/actors/company-facts/facts.queries.ts';
+import { factsAtOnce } from '#register/actors/figures/data/batches.rules.ts';
+import { publicFigureRows } from '#register/actors/figures/data/cache.queries.ts';
+import { allReports } from '#register/actors/figures/data/fact.rules.ts';
 import { importFacts, sendFacts } from '../../../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList } from '../../../../test/harness/import-steps.ts';
 import { sqlOn } from '../../../../test/harness/other-file.ts';
 import { storedRow, storedRows } from '../../../../test/harness/stored.ts';
 import type { Visitor } from '../../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../../test/harness/world.ts';
-import {
-  companiesWithConfidentialFacts,
-  companiesWithPublicFacts,
-} from '../../company-facts/facts.queries.ts';
-import { factsAtOnce } from '../../figure-data/batches.rules.ts';
-import { publicFigureRows } from '../../figure-data/cache.queries.ts';
-import { allReports } from '../../figure-data/fact.rules.ts';
 import { factImportWords as words } from '../facts.messages.ts';
 import { factsImportPath } from '../layout.page.tsx';
 import { importStepsWords } from '../steps.messages.ts';

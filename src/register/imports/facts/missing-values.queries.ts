@@ -2,7 +2,7 @@
 import { sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
 import { among } from '#kit/db/parameters.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
 
 /** Of a file or of a profile. A profile that has one field of a group gets none of the others. */
 const groups: readonly (readonly string[])[] = [

@@ -3,8 +3,8 @@ import { counted } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { saysNothing } from '#kit/base/unknown-words.ts';
 import type { Review } from '#kit/imports/review.ts';
+import { isAcronymOf, type KnownActor } from '#register/actors/actors/known-actor.rules.ts';
 import { nameKey } from '#sirene/public.ts';
-import { isAcronymOf, type KnownActor } from '../../actors/known-actor.rules.ts';
 import type { RowSide } from '../perimeter/side.rules.ts';
 import type { RowCompany } from './row-company.rules.ts';
 

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { ActorIndex } from '#register/actors/actors/name-index.rules.ts';
+import { batchesByCount } from '#register/actors/figures/data/batches.rules.ts';
+import { countOnce } from '#register/actors/figures/data/count-once.rules.ts';
+import type { FactReport } from '#register/actors/figures/data/fact.rules.ts';
+import { yearKey } from '#register/actors/model/figure.rules.ts';
 import { readFacts, wholePlan } from '../../../../test/harness/facts-file.ts';
-import { ActorIndex } from '../../actors/name-index.rules.ts';
-import { batchesByCount } from '../../figure-data/batches.rules.ts';
-import { countOnce } from '../../figure-data/count-once.rules.ts';
-import type { FactReport } from '../../figure-data/fact.rules.ts';
-import { yearKey } from '../../model/figure.rules.ts';
 
 const today = '2026-11-23';
 const cited = { title: 'T', publisher: 'P', url: null, published: null, licence: null };

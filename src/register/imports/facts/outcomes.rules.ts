@@ -7,20 +7,20 @@ import { TextCounts } from '#kit/base/text-counts.ts';
 import { isVaguerDate } from '#kit/dates/partial-date.ts';
 import { CompactList } from '#kit/files/compact-list.ts';
 import { TemporaryFile } from '#kit/files/temporary-file.ts';
-import { factAsGiven } from '../../company-facts/read-fact.rules.ts';
-import { batchesByCount } from '../../figure-data/batches.rules.ts';
+import { factAsGiven } from '#register/actors/company-facts/read-fact.rules.ts';
+import { batchesByCount } from '#register/actors/figures/data/batches.rules.ts';
 import {
   allReports,
   type FactContent,
   type FactReport,
   type FactsByType,
   isYearTotal,
-} from '../../figure-data/fact.rules.ts';
-import { SameThingIndex, type SourcedFact } from '../../figure-data/same-thing.rules.ts';
-import { totalInDoubt, totalOf, totalToCompare } from '../../figure-data/summary.rules.ts';
-import { yearKey } from '../../model/figure.rules.ts';
-import type { ImportSource } from '../../model/import-plan.rules.ts';
-import { aboutFact, asCorrectionOf, type Choices, hiderOf } from '../../publishing/rules.ts';
+} from '#register/actors/figures/data/fact.rules.ts';
+import { SameThingIndex, type SourcedFact } from '#register/actors/figures/data/same-thing.rules.ts';
+import { totalInDoubt, totalOf, totalToCompare } from '#register/actors/figures/data/summary.rules.ts';
+import { yearKey } from '#register/actors/model/figure.rules.ts';
+import type { ImportSource } from '#register/actors/model/import-plan.rules.ts';
+import { aboutFact, asCorrectionOf, type Choices, hiderOf } from '#register/actors/publishing/rules.ts';
 import type { RemovedFact } from '../changes/removed.rules.ts';
 import { corrections, type DroppedDeal, type EarlierList, isDeal } from '../versions/facts.rules.ts';
 import { type Gain, Gains, isTotalled, plannedReport } from './gains.rules.ts';

@@ -4,8 +4,8 @@ import { type DecimalMark, decimalMarkOf } from '#kit/base/decimal.ts';
 import { withPauses } from '#kit/base/sequence.ts';
 import { saysNothing } from '#kit/base/unknown-words.ts';
 import { type DateOrder, dateOrderOf, parseDate } from '#kit/dates/parse-date.ts';
-import type { KnownActor } from '../../actors/known-actor.rules.ts';
-import type { ActorIndex } from '../../actors/name-index.rules.ts';
+import type { KnownActor } from '#register/actors/actors/known-actor.rules.ts';
+import type { ActorIndex } from '#register/actors/actors/name-index.rules.ts';
 import {
   type Conventions,
   type GivenFact,
@@ -13,16 +13,16 @@ import {
   parseFactKind,
   parseFactType,
   readFact,
-} from '../../company-facts/read-fact.rules.ts';
+} from '#register/actors/company-facts/read-fact.rules.ts';
 import {
   exitKinds,
   type FactContent,
   type FactType,
   isAccounts,
   measures,
-} from '../../figure-data/fact.rules.ts';
-import type { ImportSource } from '../../model/import-plan.rules.ts';
-import { readOrigin, sourceOfRow } from '../../sources/rules.ts';
+} from '#register/actors/figures/data/fact.rules.ts';
+import type { ImportSource } from '#register/actors/model/import-plan.rules.ts';
+import { readOrigin, sourceOfRow } from '#register/actors/sources/rules.ts';
 import {
   dateOfRow,
   type FactsTable,

@@ -1,6 +1,6 @@
 // Finds the rounds of a file that are stored under another date.
-import { type FactContent, type FactReport, isYearTotal } from '../../figure-data/fact.rules.ts';
-import { areNearDates } from '../../figure-data/same-thing.rules.ts';
+import { type FactContent, type FactReport, isYearTotal } from '#register/actors/figures/data/fact.rules.ts';
+import { areNearDates } from '#register/actors/figures/data/same-thing.rules.ts';
 
 const yearMs = 365 * 24 * 3600 * 1000;
 

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
 import { totalWords } from '#kit/imports/preview-totals.tsx';
+import { factFormWords, overviewWords } from '#register/actors/company-facts/messages.ts';
 import { caseBytes } from '../../../../test/harness/cases.ts';
 import { checkColumns, confirmImport, sendOwnFile } from '../../../../test/harness/import-steps.ts';
 import { storedRow, storedRows } from '../../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../../test/harness/world.ts';
-import { factFormWords, overviewWords } from '../../company-facts/messages.ts';
 import { factImportWords } from '../facts.messages.ts';
 import { importRefusals, importStepsWords } from '../steps.messages.ts';
 

@@ -1,10 +1,10 @@
 // Which listed company a row of facts is about, given where the row puts it.
 import { plainWords } from '#kit/base/text.ts';
+import { readSite } from '#register/actors/actors/domains.rules.ts';
+import type { ActorClues, FoundActor, KnownActor } from '#register/actors/actors/known-actor.rules.ts';
+import type { Counting } from '#register/actors/core/counting.rules.ts';
+import { type CountedPerimeter, townSide } from '#register/actors/places/in-perimeter.rules.ts';
 import { nameKey } from '#sirene/public.ts';
-import { readSite } from '../../actors/domains.rules.ts';
-import type { ActorClues, FoundActor, KnownActor } from '../../actors/known-actor.rules.ts';
-import type { Counting } from '../../core/counting.rules.ts';
-import { type CountedPerimeter, townSide } from '../../places/in-perimeter.rules.ts';
 import type { RowLocation } from '../perimeter/side.rules.ts';
 
 /** Before a slug: the answer that the listed profile is the local site of the row's company. */

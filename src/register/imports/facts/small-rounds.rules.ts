@@ -6,7 +6,7 @@ import type { Review } from '#kit/imports/review.ts';
 import { type ChosenRow, cellWriter } from '#kit/imports/rows.ts';
 import type { Choices, ColumnChoice } from '#kit/imports/target.ts';
 import { chosenValue } from '#kit/imports/values.ts';
-import { smallestDeal } from '../../company-facts/read-fact.rules.ts';
+import { smallestDeal } from '#register/actors/company-facts/read-fact.rules.ts';
 import { factsTarget, readTypeOrKind } from '../facts-target.rules.ts';
 
 export const smallRoundsField = 'smallRounds';

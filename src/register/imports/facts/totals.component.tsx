@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import type { Lang } from '#kit/base/i18n.ts';
 import { sumCents } from '#kit/base/money.ts';
 import { type PreviewTotal, PreviewTotals } from '#kit/imports/preview-totals.tsx';
-import { factTypes, isYearly } from '../../figure-data/fact.rules.ts';
+import { factTypes, isYearly } from '#register/actors/figures/data/fact.rules.ts';
 import { factImportWords } from '../facts.messages.ts';
 import type { Gain } from './gains.rules.ts';
 

@@ -1,8 +1,8 @@
 import { sql } from 'kysely';
-import { type Counting, countingKey } from '../../core/counting.rules.ts';
-import { owned, type Reader } from '../../core/territory.queries.ts';
-import { perimeterOf } from '../../places/in-perimeter.rules.ts';
-import { perimeterCodes } from '../../places/perimeter.queries.ts';
+import { type Counting, countingKey } from '#register/actors/core/counting.rules.ts';
+import { owned, type Reader } from '#register/actors/core/territory.queries.ts';
+import { perimeterOf } from '#register/actors/places/in-perimeter.rules.ts';
+import { perimeterCodes } from '#register/actors/places/perimeter.queries.ts';
 import type { TownContext } from './row-company.rules.ts';
 
 export async function townContext(ctx: Reader): Promise<TownContext> {

@@ -1,11 +1,11 @@
 import { sumCents } from '#kit/base/money.ts';
 import { withPauses } from '#kit/base/sequence.ts';
-import type { Reader } from '../../core/territory.queries.ts';
-import { importedIndicators } from '../../figures/built-in.rules.ts';
-import { readIndicators } from '../../figures/indicators.queries.ts';
-import { measuredActors } from '../../figures/measure.queries.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
-import { countedPerimeter } from '../../places/local-rows.queries.ts';
+import type { Reader } from '#register/actors/core/territory.queries.ts';
+import { importedIndicators } from '#register/actors/figures/built-in.rules.ts';
+import { readIndicators } from '#register/actors/figures/indicators.queries.ts';
+import { measuredActors } from '#register/actors/figures/measure.queries.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import { countedPerimeter } from '#register/actors/places/local-rows.queries.ts';
 import type { NewCompanies } from '../facts/new-companies.queries.ts';
 import { isStored } from '../facts/outcomes.rules.ts';
 import { type FactsPlan, type FactsRegister, staysPrivate } from '../facts-plan.rules.ts';

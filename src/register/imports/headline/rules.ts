@@ -1,16 +1,16 @@
 // What an import adds to the territory's companies, jobs and funds. Its organisations are measured as they are and as they will be.
 import { sumCents } from '#kit/base/money.ts';
 import type { Choices } from '#kit/imports/target.ts';
-import { type Counting, countingKey } from '../../core/counting.rules.ts';
-import { communeContent } from '../../fields/parse.rules.ts';
-import { readBracket } from '../../figure-data/bracket.rules.ts';
-import type { TypedIndicator } from '../../figures/built-in.rules.ts';
-import { type Measurable, measure, type TerritoryMeasure } from '../../figures/measure.rules.ts';
-import { localJobsCode, wholeHeadcountNote } from '../../figures/measured-figures.rules.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
-import type { CountedPerimeter } from '../../places/in-perimeter.rules.ts';
-import { yearlyAmountOf } from '../../table/amounts/rules.ts';
-import { headcountYear } from '../../table/headcount.rules.ts';
+import { type Counting, countingKey } from '#register/actors/core/counting.rules.ts';
+import { communeContent } from '#register/actors/fields/parse.rules.ts';
+import type { TypedIndicator } from '#register/actors/figures/built-in.rules.ts';
+import { readBracket } from '#register/actors/figures/data/bracket.rules.ts';
+import { type Measurable, measure, type TerritoryMeasure } from '#register/actors/figures/measure.rules.ts';
+import { localJobsCode, wholeHeadcountNote } from '#register/actors/figures/measured-figures.rules.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import type { CountedPerimeter } from '#register/actors/places/in-perimeter.rules.ts';
+import { yearlyAmountOf } from '#register/team-table/table/amounts/rules.ts';
+import { headcountYear } from '#register/team-table/table/headcount.rules.ts';
 import { countingOfRow } from '../perimeter/side.rules.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
 import { isTeamOnly } from '../visibility/rules.ts';

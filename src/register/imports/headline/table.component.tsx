@@ -5,8 +5,8 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
-import { measureTerritory } from '../../figures/measure.queries.ts';
-import { territoryWords } from '../../figures/territory-definitions.rules.ts';
+import { measureTerritory } from '#register/actors/figures/measure.queries.ts';
+import { territoryWords } from '#register/actors/figures/territory-definitions.rules.ts';
 import { headlineWords } from './messages.ts';
 import { type Headline, headlineOf } from './rules.ts';
 

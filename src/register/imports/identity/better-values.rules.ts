@@ -1,11 +1,11 @@
 // A list often writes worse what the directory already has. Such a value must not take the better one's place.
 
 import { isVaguerDate } from '#kit/dates/partial-date.ts';
+import { websiteKey } from '#register/actors/actors/domains.rules.ts';
+import { coreKeys, hasMixedCase, leadingPart } from '#register/actors/actors/identity-names.rules.ts';
+import { type Standing, shownContent, shownValue } from '#register/actors/actors/values.rules.ts';
+import type { FieldValue } from '#register/actors/model/actor-fields.rules.ts';
 import { nameKey } from '#sirene/public.ts';
-import { websiteKey } from '../../actors/domains.rules.ts';
-import { coreKeys, hasMixedCase, leadingPart } from '../../actors/identity-names.rules.ts';
-import { type Standing, shownContent, shownValue } from '../../actors/values.rules.ts';
-import type { FieldValue } from '../../model/actor-fields.rules.ts';
 import type { GivenValue } from '../read-row.rules.ts';
 
 /** What to store of a row's values, given those of the organisation that it is about and those of the rows `above`. */

@@ -1,8 +1,8 @@
 // A row that was imported before is about the same organisation again, whatever namesakes have come since.
 import { sql } from 'kysely';
 import { idArray } from '#kit/db/parameters.ts';
-import type { Reader } from '../../core/territory.queries.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
+import type { Reader } from '#register/actors/core/territory.queries.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
 import { isContactColumn } from '../changes/contacts.rules.ts';
 import type { MatchedRow } from '../plan-import.rules.ts';
 import type { ImportNow } from '../queries.ts';

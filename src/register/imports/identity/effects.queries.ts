@@ -1,9 +1,9 @@
 // What a doubtful row would do to the listed organisation, if the team says that they are the same.
 
-import { standingValues } from '../../actors/values.queries.ts';
-import { differenceOf, type Standing } from '../../actors/values.rules.ts';
-import type { Reader } from '../../core/territory.queries.ts';
-import { sourceKey } from '../../model/actor-fields.rules.ts';
+import { standingValues } from '#register/actors/actors/values.queries.ts';
+import { differenceOf, type Standing } from '#register/actors/actors/values.rules.ts';
+import type { Reader } from '#register/actors/core/territory.queries.ts';
+import { sourceKey } from '#register/actors/model/actor-fields.rules.ts';
 import type { ImportNow } from '../queries.ts';
 import { earlierFigures, earlierValueIds } from '../versions/queries.ts';
 import { clearsBlanks } from '../versions/replaced.rules.ts';

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { listDuplicates } from '#register/actors/duplicates/pairs.queries.ts';
 import { caseBytes } from '../../../../test/harness/cases.ts';
 import {
   checkColumns,
@@ -10,7 +11,6 @@ import { mergeProfiles } from '../../../../test/harness/merge-steps.ts';
 import { storedRow, storedRows } from '../../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../../test/harness/world.ts';
-import { listDuplicates } from '../../duplicates/pairs.queries.ts';
 import { countChanges } from '../queries.ts';
 import { importStepsWords } from '../steps.messages.ts';
 

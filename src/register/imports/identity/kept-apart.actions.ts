@@ -1,7 +1,7 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { storeVerdict } from '../../duplicates/actions.ts';
+import { storeVerdict } from '#register/actors/duplicates/actions.ts';
 
 /** Records that each match that the team refused is two organisations, so that the inbox does not ask again. */
 export async function storeKeptApart(

@@ -1,6 +1,6 @@
 import { counted } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
-import type { MatchReason } from '../../model/identity.rules.ts';
+import type { MatchReason } from '#register/actors/model/identity.rules.ts';
 
 export const identityWords = {
   sameTitle: { fr: 'Organisations peut-être déjà connues', en: 'Organisations that may already be listed' },

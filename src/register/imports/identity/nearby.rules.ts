@@ -1,7 +1,7 @@
 import { withPauses } from '#kit/base/sequence.ts';
-import type { ActorIndex } from '../../actors/name-index.rules.ts';
-import type { RowRemark } from '../../model/import-row.rules.ts';
-import { perimeterOf, townSide } from '../../places/in-perimeter.rules.ts';
+import type { ActorIndex } from '#register/actors/actors/name-index.rules.ts';
+import type { RowRemark } from '#register/actors/model/import-row.rules.ts';
+import { perimeterOf, townSide } from '#register/actors/places/in-perimeter.rules.ts';
 import type { ImportTerms, Matches } from '../plan-import.rules.ts';
 import { doubtOf } from './remarks.rules.ts';
 

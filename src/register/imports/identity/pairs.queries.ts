@@ -2,11 +2,11 @@
 
 import { sql } from 'kysely';
 import { readWebsite } from '#kit/base/web-address.ts';
-import { owned, type Reader } from '../../core/territory.queries.ts';
-import type { ActorField } from '../../model/actor-fields.rules.ts';
-import type { MatchReason } from '../../model/identity.rules.ts';
-import type { ImportField, MappedColumn } from '../../model/import-fields.rules.ts';
-import type { RowCode, RowRemark } from '../../model/import-row.rules.ts';
+import { owned, type Reader } from '#register/actors/core/territory.queries.ts';
+import type { ActorField } from '#register/actors/model/actor-fields.rules.ts';
+import type { MatchReason } from '#register/actors/model/identity.rules.ts';
+import type { ImportField, MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import type { RowCode, RowRemark } from '#register/actors/model/import-row.rules.ts';
 import type { ImportNow } from '../queries.ts';
 import { lineOfActor } from './remarks.rules.ts';
 

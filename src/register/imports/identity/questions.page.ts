@@ -4,7 +4,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Choice } from '#kit/forms/fields.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { rowsInSight } from '#kit/imports/folded-rows.tsx';
-import { actorFieldNames } from '../../actors/fields.messages.ts';
+import { actorFieldNames } from '#register/actors/actors/fields.messages.ts';
 import { identityWords, matchReasonNames } from './messages.ts';
 import type { PairSide, RowPair, RowPairs } from './pairs.queries.ts';
 import { isNearSpelling } from './remarks.rules.ts';

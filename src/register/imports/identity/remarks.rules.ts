@@ -1,7 +1,7 @@
 // How a row says who it was taken for, or who it may be.
-import type { Match, Recognised, Sought } from '../../actors/known-actor.rules.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
-import type { RowRemark } from '../../model/import-row.rules.ts';
+import type { Match, Recognised, Sought } from '#register/actors/actors/known-actor.rules.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import type { RowRemark } from '#register/actors/model/import-row.rules.ts';
 import type { ReadRow } from '../read-row.rules.ts';
 
 /** The line that creates this actor, from the slug or the id that a plan gives it. Null for a stored actor. */

@@ -1,7 +1,7 @@
 // Finds a list's column of kinds by its values.
 
 import { mostly } from '#kit/imports/column-values.ts';
-import { readKind } from '../../model/taxonomy.rules.ts';
+import { readKind } from '#register/actors/model/taxonomy.rules.ts';
 import { type Changes, type Sample, shareOf } from '../proposals/samples.rules.ts';
 import type { KnownTerms } from '../proposals/sector-columns.rules.ts';
 

@@ -1,9 +1,9 @@
 // What a row does to a company whose size is unknown, in the file or in the directory.
 import { valueList } from '#kit/fields/field.ts';
-import { unknownSizeKind } from '../../core/unknown-size.rules.ts';
-import type { Field, StoredActor } from '../../fields/field.rules.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
-import type { RowRemark } from '../../model/import-row.rules.ts';
+import { unknownSizeKind } from '#register/actors/core/unknown-size.rules.ts';
+import type { Field, StoredActor } from '#register/actors/fields/field.rules.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import type { RowRemark } from '#register/actors/model/import-row.rules.ts';
 import type { GivenTo } from '../batches/given.rules.ts';
 import { editRemark } from '../changes/export-cells.rules.ts';
 import type { MatchedRow, PlannedRow } from '../plan-import.rules.ts';

@@ -9,9 +9,9 @@ import { type ImportQuestion, questionName } from '#kit/imports/questions.ts';
 import type { Review } from '#kit/imports/review.ts';
 import type { ChosenRows } from '#kit/imports/rows.ts';
 import type { Choices } from '#kit/imports/target.ts';
-import { bought, closed, otherStatus, statusHeading } from '../../core/status.rules.ts';
-import { isCompanyKind } from '../../figure-data/fact.rules.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
+import { bought, closed, otherStatus, statusHeading } from '#register/actors/core/status.rules.ts';
+import { isCompanyKind } from '#register/actors/figures/data/fact.rules.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
 import { shareOf } from '../proposals/samples.rules.ts';
 import { namesAcademic } from './words.rules.ts';
 

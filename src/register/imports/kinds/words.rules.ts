@@ -1,8 +1,8 @@
 // Suggests a kind for a label that is not a kind's name. The team sees each suggestion before it counts.
 import { plainWords } from '#kit/base/text.ts';
-import { unknownSizeKind } from '../../core/unknown-size.rules.ts';
-import type { Kind } from '../../core/vocabulary.rules.ts';
-import { companyKinds } from '../../figure-data/fact.rules.ts';
+import { unknownSizeKind } from '#register/actors/core/unknown-size.rules.ts';
+import type { Kind } from '#register/actors/core/vocabulary.rules.ts';
+import { companyKinds } from '#register/actors/figures/data/fact.rules.ts';
 
 /** Each may take the mark of the plural. */
 const kindNouns: Readonly<Record<Kind, string>> = {

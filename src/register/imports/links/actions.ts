@@ -1,12 +1,12 @@
 import { sql } from 'kysely';
 import type { Tx } from '#kit/db/database.ts';
 import { inBatches } from '#kit/jobs/progress.ts';
-import { teamOnlyIds } from '../../core/visibility.queries.ts';
-import type { Visibility } from '../../core/visibility.rules.ts';
-import type { FieldAuthor } from '../../fields/values.actions.ts';
-import { restoreLinks } from '../../links/removal.actions.ts';
-import { storeTargets } from '../../links/targets.actions.ts';
-import type { NewTarget, PlacedLink } from '../../model/import-plan.rules.ts';
+import { teamOnlyIds } from '#register/actors/core/visibility.queries.ts';
+import type { Visibility } from '#register/actors/core/visibility.rules.ts';
+import type { FieldAuthor } from '#register/actors/fields/values.actions.ts';
+import { restoreLinks } from '#register/actors/links/removal.actions.ts';
+import { storeTargets } from '#register/actors/links/targets.actions.ts';
+import type { NewTarget, PlacedLink } from '#register/actors/model/import-plan.rules.ts';
 import { batchLimits } from '../batches/limits.rules.ts';
 import type { ImportNow } from '../queries.ts';
 

@@ -5,10 +5,15 @@ import { mostly } from '#kit/imports/column-values.ts';
 import { questionName } from '#kit/imports/questions.ts';
 import { type ChosenRows, withoutPageLinks } from '#kit/imports/rows.ts';
 import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
-import { isCode } from '../../actors/not-names.rules.ts';
-import { codesOf, type Kind, kinds, type RelationType } from '../../core/vocabulary.rules.ts';
-import { isCompanyKind } from '../../figure-data/fact.rules.ts';
-import { fieldOfHeading, headingKey, linkTypes, type MappedColumn } from '../../model/import-fields.rules.ts';
+import { isCode } from '#register/actors/actors/not-names.rules.ts';
+import { codesOf, type Kind, kinds, type RelationType } from '#register/actors/core/vocabulary.rules.ts';
+import { isCompanyKind } from '#register/actors/figures/data/fact.rules.ts';
+import {
+  fieldOfHeading,
+  headingKey,
+  linkTypes,
+  type MappedColumn,
+} from '#register/actors/model/import-fields.rules.ts';
 import { namesAcademic } from '../kinds/words.rules.ts';
 import { saysMissing, shareOf } from '../proposals/samples.rules.ts';
 

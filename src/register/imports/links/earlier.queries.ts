@@ -2,11 +2,11 @@
 import { sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
 import { among, idArray } from '#kit/db/parameters.ts';
-import type { RelationType } from '../../core/vocabulary.rules.ts';
-import { outgoingLinks } from '../../links/ends.queries.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
-import type { StandingLink } from '../../model/import-plan.rules.ts';
-import type { RowRemark } from '../../model/import-row.rules.ts';
+import type { RelationType } from '#register/actors/core/vocabulary.rules.ts';
+import { outgoingLinks } from '#register/actors/links/ends.queries.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import type { StandingLink } from '#register/actors/model/import-plan.rules.ts';
+import type { RowRemark } from '#register/actors/model/import-row.rules.ts';
 import { type MatchedRow, type PlannedRow, storedIds } from '../plan-import.rules.ts';
 import { replacedImports } from '../versions/replaced.rules.ts';
 

@@ -1,6 +1,7 @@
 // The names to which a file gives one identifier, such as a laboratory's RNSR number.
+
+import { type TargetName, withoutJoiningWords } from '#register/actors/links/names.rules.ts';
 import { nameKey } from '#sirene/public.ts';
-import { type TargetName, withoutJoiningWords } from '../../links/names.rules.ts';
 
 /** A value shared by more names than this identifies nobody. */
 const namesMax = 10;

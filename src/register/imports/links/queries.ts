@@ -1,9 +1,9 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
+import { owned, type Reader } from '#register/actors/core/territory.queries.ts';
+import type { Kind, RelationType } from '#register/actors/core/vocabulary.rules.ts';
+import type { NewTarget } from '#register/actors/model/import-plan.rules.ts';
 import { nameKey } from '#sirene/public.ts';
-import { owned, type Reader } from '../../core/territory.queries.ts';
-import type { Kind, RelationType } from '../../core/vocabulary.rules.ts';
-import type { NewTarget } from '../../model/import-plan.rules.ts';
 
 /** By the key of each name, the kinds of the listed laboratories, schools, incubators and clusters. It only serves to recognise a column. */
 export async function listedTargetKinds(ctx: Reader): Promise<Map<string, Kind>> {

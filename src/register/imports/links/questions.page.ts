@@ -1,9 +1,9 @@
 import type { Review } from '#kit/imports/review.ts';
 import type { ChosenRows } from '#kit/imports/rows.ts';
 import type { Choices, ImportTarget } from '#kit/imports/target.ts';
+import type { Reader } from '#register/actors/core/territory.queries.ts';
+import { kinds, relationTypes } from '#register/actors/core/vocabulary.rules.ts';
 import { nameKey } from '#sirene/public.ts';
-import type { Reader } from '../../core/territory.queries.ts';
-import { kinds, relationTypes } from '../../core/vocabulary.rules.ts';
 import {
   kindOfColumn,
   linkTypeOf,

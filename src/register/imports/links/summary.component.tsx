@@ -4,7 +4,7 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { FoldedRows, rowsInSight } from '#kit/imports/folded-rows.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
-import { kinds, relationTypes } from '../../core/vocabulary.rules.ts';
+import { kinds, relationTypes } from '#register/actors/core/vocabulary.rules.ts';
 import type { ImportNow } from '../queries.ts';
 import { linkTypeOf } from './columns.rules.ts';
 import { importedLinkWords } from './messages.ts';

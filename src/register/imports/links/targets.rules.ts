@@ -1,19 +1,19 @@
 // Who the links of a whole file go to. An organisation that is not listed is planned once, however the file spells it.
 
 import { splitNames } from '#kit/imports/rows.ts';
-import { isSameOrganisation } from '../../actors/identity.rules.ts';
-import { isListed, type KnownActor } from '../../actors/known-actor.rules.ts';
-import type { ActorIndex } from '../../actors/name-index.rules.ts';
-import { isNotName } from '../../actors/not-names.rules.ts';
-import type { Kind } from '../../core/vocabulary.rules.ts';
+import { isSameOrganisation } from '#register/actors/actors/identity.rules.ts';
+import { isListed, type KnownActor } from '#register/actors/actors/known-actor.rules.ts';
+import type { ActorIndex } from '#register/actors/actors/name-index.rules.ts';
+import { isNotName } from '#register/actors/actors/not-names.rules.ts';
+import type { Kind } from '#register/actors/core/vocabulary.rules.ts';
 import {
   abbreviates,
   findTarget,
   isTargetName,
   readTargetName,
   type TargetName,
-} from '../../links/names.rules.ts';
-import type { NewTarget } from '../../model/import-plan.rules.ts';
+} from '#register/actors/links/names.rules.ts';
+import type { NewTarget } from '#register/actors/model/import-plan.rules.ts';
 import type { GivenLink } from '../read-row.rules.ts';
 import { kindOfName } from './columns.rules.ts';
 import { NamesByIdentifier, spellingKey } from './identifiers.rules.ts';

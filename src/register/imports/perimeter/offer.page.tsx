@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import { perimeterCodes } from '../../places/perimeter.queries.ts';
+import { perimeterCodes } from '#register/actors/places/perimeter.queries.ts';
 import { importPerimeterWords } from './messages.ts';
 
 /** Offers a perimeter to a territory that has none. Its form leads back to this draft, or to the upload. */

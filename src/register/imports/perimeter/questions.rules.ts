@@ -11,7 +11,7 @@ import { withoutNameLinks, withoutPageLinks } from '#kit/imports/rows.ts';
 import type { Choices } from '#kit/imports/target.ts';
 import { isSummaryRow } from '#kit/tables/layout.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
-import type { LocalRows, MappedColumn } from '../../model/import-fields.rules.ts';
+import type { LocalRows, MappedColumn } from '#register/actors/model/import-fields.rules.ts';
 import { mappedColumns } from '../actors-target.rules.ts';
 import {
   type NewCompanyCounts,

@@ -1,11 +1,11 @@
 // Applies the team's answers about the perimeter to a list's rows, once it is known who each is about.
 import { type LazySequence, withPauses } from '#kit/base/sequence.ts';
+import type { KnownActor } from '#register/actors/actors/known-actor.rules.ts';
+import type { ActorIndex } from '#register/actors/actors/name-index.rules.ts';
+import type { LocalRows } from '#register/actors/model/import-fields.rules.ts';
+import type { RowRemark } from '#register/actors/model/import-row.rules.ts';
+import { perimeterOf, townSide } from '#register/actors/places/in-perimeter.rules.ts';
 import { nameKey } from '#sirene/public.ts';
-import type { KnownActor } from '../../actors/known-actor.rules.ts';
-import type { ActorIndex } from '../../actors/name-index.rules.ts';
-import type { LocalRows } from '../../model/import-fields.rules.ts';
-import type { RowRemark } from '../../model/import-row.rules.ts';
-import { perimeterOf, townSide } from '../../places/in-perimeter.rules.ts';
 import type { ImportTerms, MatchedRow, Matches } from '../plan-import.rules.ts';
 import { isTeamOnly } from '../visibility/rules.ts';
 import { leftOutAs, type RowSide, rowSides } from './side.rules.ts';

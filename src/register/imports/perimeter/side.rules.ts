@@ -1,11 +1,11 @@
-import { departmentOf } from '../../actors/read-commune.rules.ts';
-import type { ReadPlace } from '../../actors/read-place.rules.ts';
-import type { Counting } from '../../core/counting.rules.ts';
-import type { ImportField, LocalRows, MappedColumn } from '../../model/import-fields.rules.ts';
-import type { NotLocalCode, RowRemark } from '../../model/import-row.rules.ts';
-import { departmentsNamed } from '../../places/areas.rules.ts';
-import { frenchCommunes } from '../../places/communes.rules.ts';
-import { perimeterOf, townSide } from '../../places/in-perimeter.rules.ts';
+import { departmentOf } from '#register/actors/actors/read-commune.rules.ts';
+import type { ReadPlace } from '#register/actors/actors/read-place.rules.ts';
+import type { Counting } from '#register/actors/core/counting.rules.ts';
+import type { ImportField, LocalRows, MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import type { NotLocalCode, RowRemark } from '#register/actors/model/import-row.rules.ts';
+import { departmentsNamed } from '#register/actors/places/areas.rules.ts';
+import { frenchCommunes } from '#register/actors/places/communes.rules.ts';
+import { perimeterOf, townSide } from '#register/actors/places/in-perimeter.rules.ts';
 
 /** `unread`: the row gives a place that is not recognised. Of several rows about one organisation, the first of these counts. */
 export const rowSides = ['inside', 'outside', 'unread', 'none'] as const;

@@ -1,7 +1,7 @@
 // The organisations that a file's rows put both inside and outside the perimeter.
 import { withPauses } from '#kit/base/sequence.ts';
 import { plainWords } from '#kit/base/text.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
 import type { MatchedRow } from '../plan-import.rules.ts';
 import { statusKey } from '../visibility/rules.ts';
 

@@ -1,5 +1,8 @@
 import assert from 'node:assert/strict';
 import { totalWords } from '#kit/imports/preview-totals.tsx';
+import { smeOrUnknownLabel, unknownSizeKind } from '#register/actors/core/unknown-size.rules.ts';
+import { actorFields, storedActors } from '#register/actors/fields/queries.ts';
+import { measureTerritory } from '#register/actors/figures/measure.queries.ts';
 import { caseBytes } from '../../../../test/harness/cases.ts';
 import {
   checkColumns,
@@ -10,9 +13,6 @@ import {
 import { storedRows } from '../../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../../test/harness/world.ts';
-import { smeOrUnknownLabel, unknownSizeKind } from '../../core/unknown-size.rules.ts';
-import { actorFields, storedActors } from '../../fields/queries.ts';
-import { measureTerritory } from '../../figures/measure.queries.ts';
 import { factImportWords } from '../facts.messages.ts';
 import { remarkWords } from '../rows.messages.ts';
 import { importStepsWords } from '../steps.messages.ts';

@@ -5,16 +5,16 @@ import { samplesOf } from '#kit/imports/column-values.ts';
 import { type Ask, questionName } from '#kit/imports/questions.ts';
 import type { ColumnChoice } from '#kit/imports/target.ts';
 import type { StoredRows } from '#kit/tables/stored-rows.ts';
-import { readPlace } from '../../actors/read-place.rules.ts';
+import { readPlace } from '#register/actors/actors/read-place.rules.ts';
 import {
   holdsAreas,
   holdsCountries,
   holdsPlaces,
   namesOtherPlace,
   namesPlace,
-} from '../../actors/town-column.rules.ts';
-import { fieldOfHeading, type MappedColumn } from '../../model/import-fields.rules.ts';
-import { majorCity } from '../../places/major-cities.rules.ts';
+} from '#register/actors/actors/town-column.rules.ts';
+import { fieldOfHeading, type MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import { majorCity } from '#register/actors/places/major-cities.rules.ts';
 
 export interface PlacedColumn extends ColumnChoice, Pick<MappedColumn, 'placeRole'> {
   /** For an address that is also kept: the field of the private column that an earlier import created for it. */

@@ -1,9 +1,9 @@
 import { parseCountry } from '#kit/base/countries.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
-import { type ReadPlace, readPlace } from '../../actors/read-place.rules.ts';
-import { isAbroad } from '../../core/country.rules.ts';
-import type { ImportField, MappedColumn } from '../../model/import-fields.rules.ts';
-import { departmentsNamed } from '../../places/areas.rules.ts';
+import { type ReadPlace, readPlace } from '#register/actors/actors/read-place.rules.ts';
+import { isAbroad } from '#register/actors/core/country.rules.ts';
+import type { ImportField, MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import { departmentsNamed } from '#register/actors/places/areas.rules.ts';
 
 /** The department or region of the row that its town is not in. « Paris » is also said of its suburbs. */
 function otherArea({ commune }: ReadPlace, areas: readonly string[]): string | undefined {

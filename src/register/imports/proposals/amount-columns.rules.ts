@@ -7,7 +7,7 @@ import { questionWords } from '#kit/imports/messages.ts';
 import { type Ask, questionName } from '#kit/imports/questions.ts';
 import { type ColumnChoice, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import type { StoredRows } from '#kit/tables/stored-rows.ts';
-import type { TypedIndicator } from '../../figures/built-in.rules.ts';
+import type { TypedIndicator } from '#register/actors/figures/built-in.rules.ts';
 import { raisedField, raisedToDateField } from '../column-values.rules.ts';
 import { holdsDealAmounts } from '../facts/column-values.rules.ts';
 import { mayBeYearly } from './figure-columns.rules.ts';

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { present } from '#kit/base/result.ts';
+import { nameAlerts } from '#register/actors/actors/name-alerts.rules.ts';
+import { ownField } from '#register/actors/fields/describe.rules.ts';
 import { caseBytes } from '../../../../test/harness/cases.ts';
 import { proposedList } from '../../../../test/harness/proposed-list.ts';
-import { nameAlerts } from '../../actors/name-alerts.rules.ts';
-import { ownField } from '../../fields/describe.rules.ts';
 import { raisedToDateField } from '../column-values.rules.ts';
 import { chosenTerms } from '../own-terms.rules.ts';
 import { marksTeamRows, statusColumn } from '../visibility/rules.ts';

@@ -3,8 +3,8 @@ import type { Sequence } from '#kit/base/sequence.ts';
 import { saysNothing } from '#kit/base/unknown-words.ts';
 import { testedMax } from '#kit/imports/column-values.ts';
 import { yearsOfHeading } from '#kit/imports/periods.ts';
-import { readBracket } from '../../figure-data/bracket.rules.ts';
-import { declaredStageKey, furthestStage, type Stage } from '../../figure-data/stage.rules.ts';
+import { readBracket } from '#register/actors/figures/data/bracket.rules.ts';
+import { declaredStageKey, furthestStage, type Stage } from '#register/actors/figures/data/stage.rules.ts';
 import { readTypeOrKind } from '../facts-target.rules.ts';
 import { type Changes, type Sample, shareOf } from './samples.rules.ts';
 

@@ -1,7 +1,7 @@
 // What the heading of a column of figures is about, without its year and unit.
 import { namesPacificFrancs, splitCurrency } from '#kit/base/currency.ts';
 import { namesRunningTotal, yearsOfHeading } from '#kit/imports/periods.ts';
-import { headingKey } from '../../model/import-fields.rules.ts';
+import { headingKey } from '#register/actors/model/import-fields.rules.ts';
 
 const filler =
   /^(?:\d+|x\d*|d|de|des|du|en|au|fin|in|of|nb|nombre|number|total|totaux|moyen|annuel|annual|annee|exercice|ht|[km]|mds?|bn|mio|(?:[km]|mds?)?eur(?:os?)?|milliers?|millions?|milliards?|thousands?|billions?)$/;

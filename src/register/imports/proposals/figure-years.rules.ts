@@ -6,7 +6,7 @@ import { yearsOfHeading } from '#kit/imports/periods.ts';
 import { type Ask, questionName, type ValueOption } from '#kit/imports/questions.ts';
 import { type ColumnChoice, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import type { StoredRows } from '#kit/tables/stored-rows.ts';
-import { headingKey } from '../../model/import-fields.rules.ts';
+import { headingKey } from '#register/actors/model/import-fields.rules.ts';
 import { raisedField, raisedToDateField } from '../column-values.rules.ts';
 import { subjectOf } from './figure-headings.rules.ts';
 import type { Changes, Sample } from './samples.rules.ts';

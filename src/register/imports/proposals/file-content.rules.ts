@@ -3,7 +3,7 @@
 import { sampleRows } from '#kit/imports/propose.ts';
 import { type Choices, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import type { SheetHead } from '#kit/tables/read-sheets.ts';
-import { exitKinds } from '../../figure-data/fact.rules.ts';
+import { exitKinds } from '#register/actors/figures/data/fact.rules.ts';
 import { namesBuyers } from '../facts/acquisitions.rules.ts';
 import { holdsDealAmounts } from '../facts/column-values.rules.ts';
 import { groupOfHeading, isFactType, readTypeOrKind } from '../facts-target.rules.ts';

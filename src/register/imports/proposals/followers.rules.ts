@@ -6,7 +6,7 @@ import { type Ask, questionName } from '#kit/imports/questions.ts';
 import type { ColumnChoice } from '#kit/imports/target.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import type { StoredRows } from '#kit/tables/stored-rows.ts';
-import { fieldOfHeading, headingKey } from '../../model/import-fields.rules.ts';
+import { fieldOfHeading, headingKey } from '#register/actors/model/import-fields.rules.ts';
 
 export const followerWords = {
   question: (column: string): Said => ({

@@ -3,9 +3,9 @@ import { readWebsite } from '#kit/base/web-address.ts';
 import { mostly } from '#kit/imports/column-values.ts';
 import type { ChosenRows } from '#kit/imports/rows.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
+import { fieldOfHeading, type MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import type { RowRemark } from '#register/actors/model/import-row.rules.ts';
 import { deepPage, nameKey, ownHost } from '#sirene/public.ts';
-import { fieldOfHeading, type MappedColumn } from '../../model/import-fields.rules.ts';
-import type { RowRemark } from '../../model/import-row.rules.ts';
 import { type Changes, type Sample, shareOf } from './samples.rules.ts';
 
 const picture = /\/.*\.(?:png|jpe?g|gif|svg|webp|avif|ico)(?:[?#]|$)/i;

@@ -3,7 +3,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { importWords } from '../../sources/messages.ts';
+import { importWords } from '#register/actors/sources/messages.ts';
 import { abandonForm } from '../detail-forms.page.ts';
 import { importCrumbs } from '../layout.page.tsx';
 import type { ImportNow } from '../queries.ts';

@@ -5,7 +5,7 @@ import { mostly } from '#kit/imports/column-values.ts';
 import { spellsName } from '#kit/imports/person-names.ts';
 import { sampleRows } from '#kit/imports/propose.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
-import { isNotName } from '../../actors/not-names.rules.ts';
+import { isNotName } from '#register/actors/actors/not-names.rules.ts';
 import { isDuesColumn } from '../dues/columns.rules.ts';
 import { type Reading, samplesIn } from './file-content.rules.ts';
 import { shareOf } from './samples.rules.ts';

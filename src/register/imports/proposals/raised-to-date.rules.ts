@@ -3,7 +3,7 @@ import { parseCountry } from '#kit/base/countries.ts';
 import { splitCurrency } from '#kit/base/currency.ts';
 import { namesOtherCurrency } from '#kit/base/decimal.ts';
 import { namesRunningTotal, yearsOfHeading } from '#kit/imports/periods.ts';
-import { readNumber } from '../../figures/read-number.rules.ts';
+import { readNumber } from '#register/actors/figures/read-number.rules.ts';
 import { raisedField, raisedToDateField } from '../column-values.rules.ts';
 import { holdsDealAmounts } from '../facts/column-values.rules.ts';
 import { subjectOf } from './figure-headings.rules.ts';

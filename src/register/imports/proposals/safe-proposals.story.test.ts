@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { unanswered } from '#kit/imports/questions.ts';
+import { listDuplicates } from '#register/actors/duplicates/pairs.queries.ts';
+import { peopleImportPath } from '#register/community/contacts/paths.rules.ts';
 import { caseBytes } from '../../../../test/harness/cases.ts';
 import { checkColumns, sendOwnFile } from '../../../../test/harness/import-steps.ts';
 import { storedLinks } from '../../../../test/harness/link-steps.ts';
@@ -13,8 +15,6 @@ import {
 import { storedRow, storedRows } from '../../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../../test/harness/world.ts';
-import { peopleImportPath } from '../../contacts/paths.rules.ts';
-import { listDuplicates } from '../../duplicates/pairs.queries.ts';
 import { summaryWords } from '../changes/summary.messages.ts';
 import { countRemarks } from '../changes/summary.queries.ts';
 import { factImportWords, outcomeWords } from '../facts.messages.ts';

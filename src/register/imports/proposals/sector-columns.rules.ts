@@ -2,8 +2,8 @@
 import { plainWords } from '#kit/base/text.ts';
 import { mostly } from '#kit/imports/column-values.ts';
 import { headRows } from '#kit/tables/read-sheets.ts';
-import { isListedLabel, namesSector } from '../../model/sector-labels.rules.ts';
-import { partsOf } from '../../model/taxonomy.rules.ts';
+import { isListedLabel, namesSector } from '#register/actors/model/sector-labels.rules.ts';
+import { partsOf } from '#register/actors/model/taxonomy.rules.ts';
 import { type Changes, type Sample, shareOf } from './samples.rules.ts';
 
 /** The territory's sectors and kinds, its own included. */

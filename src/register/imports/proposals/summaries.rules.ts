@@ -1,8 +1,8 @@
 // Reads a row's descriptions: their language and their length.
 import type { Lang } from '#kit/base/i18n.ts';
-import { holdsContact } from '../../core/cells.rules.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
-import type { RowRemark } from '../../model/import-row.rules.ts';
+import { holdsContact } from '#register/actors/core/cells.rules.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import type { RowRemark } from '#register/actors/model/import-row.rules.ts';
 
 export type SummaryField = `summary_${Lang}`;
 

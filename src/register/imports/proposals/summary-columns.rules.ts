@@ -3,7 +3,7 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { plainWords } from '#kit/base/text.ts';
 import type { ChosenRows } from '#kit/imports/rows.ts';
 import type { ColumnChoice, TargetField } from '#kit/imports/target.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
 import { type Changes, type Sample, shareOf, spreadCells } from './samples.rules.ts';
 import { languageOf } from './summaries.rules.ts';
 

@@ -3,9 +3,9 @@
 import { sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
 import { among } from '#kit/db/parameters.ts';
-import { isInferredLayer } from '../../core/inferred-layer.queries.ts';
-import { mergeBlockers } from '../../duplicates/merges.queries.ts';
-import { localJobsCode } from '../../figures/measured-figures.rules.ts';
+import { isInferredLayer } from '#register/actors/core/inferred-layer.queries.ts';
+import { mergeBlockers } from '#register/actors/duplicates/merges.queries.ts';
+import { localJobsCode } from '#register/actors/figures/measured-figures.rules.ts';
 import { createdTargets } from '../links/queries.ts';
 import { correctedField, versionsField } from '../versions/replaced.rules.ts';
 

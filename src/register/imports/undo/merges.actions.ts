@@ -1,8 +1,8 @@
 import type { JournalEvent } from '#journal/record.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { undoMerge } from '../../duplicates/actions.ts';
-import { placePeople } from '../../separation/actions.ts';
-import type { Writer } from '../../table/change.actions.ts';
+import { undoMerge } from '#register/actors/duplicates/actions.ts';
+import { placePeople } from '#register/community/separation/actions.ts';
+import type { Writer } from '#register/team-table/table/change.actions.ts';
 import { laterMerges } from './blockers.queries.ts';
 
 /** Separates the profiles of `laterMerges`. `undoBlockers` then names any merge that had to stay. */

@@ -1,8 +1,8 @@
 import { sql } from 'kysely';
 import type { Tx } from '#kit/db/database.ts';
 import { among } from '#kit/db/parameters.ts';
-import { enterAgain, showValues } from '../../actors/values.actions.ts';
-import type { DecidedBy } from '../../matching/decisions.actions.ts';
+import { enterAgain, showValues } from '#register/actors/actors/values.actions.ts';
+import type { DecidedBy } from '#register/actors/matching/decisions.actions.ts';
 
 /**
  * Of the actors that an undone import had created, those that were archived or asked to leave keep what identifies them: later

@@ -5,12 +5,17 @@ import { newId } from '#kit/base/ids.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { among, idArray } from '#kit/db/parameters.ts';
 import { inBatches } from '#kit/jobs/progress.ts';
-import { type NewValue, showValues, storeValues, type ValuesOrigin } from '../../actors/values.actions.ts';
-import { type NewFact, storeFacts } from '../../company-facts/facts.actions.ts';
-import type { FactContent } from '../../figure-data/fact.rules.ts';
-import { keptConfidential } from '../../figure-data/figures.queries.ts';
-import { type NewFigure, storeFigures } from '../../figures/figures.actions.ts';
-import { type ContentColumns, contentOf } from '../../model/figure.rules.ts';
+import {
+  type NewValue,
+  showValues,
+  storeValues,
+  type ValuesOrigin,
+} from '#register/actors/actors/values.actions.ts';
+import { type NewFact, storeFacts } from '#register/actors/company-facts/facts.actions.ts';
+import type { FactContent } from '#register/actors/figures/data/fact.rules.ts';
+import { keptConfidential } from '#register/actors/figures/data/figures.queries.ts';
+import { type NewFigure, storeFigures } from '#register/actors/figures/figures.actions.ts';
+import { type ContentColumns, contentOf } from '#register/actors/model/figure.rules.ts';
 import { batchLimits } from '../batches/limits.rules.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
 

@@ -1,6 +1,6 @@
 // The answers of a list's last version that are suggested for the next.
 import type { Choices, ColumnChoice } from '#kit/imports/target.ts';
-import { headingKey } from '../../model/import-fields.rules.ts';
+import { headingKey } from '#register/actors/model/import-fields.rules.ts';
 import { newCompaniesField, unchosenCompaniesField } from '../facts/new-companies.rules.ts';
 import { yearColumnOf, yearQuestion } from '../proposals/figure-years.rules.ts';
 

@@ -1,7 +1,12 @@
 // Which of a company's facts, in a list's next version, correct those of the earlier ones.
 import { plainWords } from '#kit/base/text.ts';
-import { type FactContent, type FactReport, isYearTotal, measures } from '../../figure-data/fact.rules.ts';
-import { areNear, areNearDates } from '../../figure-data/same-thing.rules.ts';
+import {
+  type FactContent,
+  type FactReport,
+  isYearTotal,
+  measures,
+} from '#register/actors/figures/data/fact.rules.ts';
+import { areNear, areNearDates } from '#register/actors/figures/data/same-thing.rules.ts';
 
 export interface EarlierList {
   readonly importIds: readonly string[];

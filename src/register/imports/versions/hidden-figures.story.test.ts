@@ -1,14 +1,14 @@
 // A list's next version corrects a confidential figure like any other, and its undo loses none.
 import assert from 'node:assert/strict';
+import { allReports } from '#register/actors/figures/data/fact.rules.ts';
+import { type Audience, readFacts } from '#register/actors/figures/data/figures.queries.ts';
+import { selectedFigureWords } from '#register/team-table/table/visibility/figures.messages.ts';
 import { saveForm } from '../../../../test/harness/actor-steps.ts';
 import { applied, leadInGrenoble, previewed, undo } from '../../../../test/harness/list-versions.ts';
 import { chooseOwnFigures, twoCompanies } from '../../../../test/harness/publishing-steps.ts';
 import { storedRow, storedRows } from '../../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../../test/harness/world.ts';
-import { allReports } from '../../figure-data/fact.rules.ts';
-import { type Audience, readFacts } from '../../figure-data/figures.queries.ts';
-import { selectedFigureWords } from '../../table/visibility/figures.messages.ts';
 
 let files = 0;
 

@@ -2,7 +2,7 @@
 import { sql } from 'kysely';
 import type { Tx } from '#kit/db/database.ts';
 import { among, rowsAsJson } from '#kit/db/parameters.ts';
-import type { RowRemark } from '../../model/import-row.rules.ts';
+import type { RowRemark } from '#register/actors/model/import-row.rules.ts';
 
 interface Move {
   readonly from: string;

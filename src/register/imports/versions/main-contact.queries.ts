@@ -3,8 +3,8 @@ import { sql } from 'kysely';
 import { plainText } from '#kit/base/text.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { among, idArray } from '#kit/db/parameters.ts';
-import type { Contact } from '../../contacts/queries.ts';
-import type { RowRemark } from '../../model/import-row.rules.ts';
+import type { RowRemark } from '#register/actors/model/import-row.rules.ts';
+import type { Contact } from '#register/community/contacts/queries.ts';
 
 /** The ids of the main contacts that these imports added, that nobody edited and that have no account. A merged profile has none. */
 export async function replaceableContacts(

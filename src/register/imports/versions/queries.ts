@@ -4,10 +4,15 @@ import { type RawBuilder, sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
 import { among, idArray } from '#kit/db/parameters.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
-import { isInferredLayer } from '../../core/inferred-layer.queries.ts';
-import { type ContentColumns, contentOf, type FigureContent, sameFigure } from '../../model/figure.rules.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
-import type { RowRemark } from '../../model/import-row.rules.ts';
+import { isInferredLayer } from '#register/actors/core/inferred-layer.queries.ts';
+import {
+  type ContentColumns,
+  contentOf,
+  type FigureContent,
+  sameFigure,
+} from '#register/actors/model/figure.rules.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import type { RowRemark } from '#register/actors/model/import-row.rules.ts';
 import type { Given, GivenTo } from '../batches/given.rules.ts';
 import type { Departures } from '../changes/same-list.queries.ts';
 import { replacedOf } from '../plan-figures.rules.ts';

@@ -1,6 +1,6 @@
 // Asks which earlier import a file replaces or corrects.
 import type { Review } from '#kit/imports/review.ts';
-import type { Reader } from '../../core/territory.queries.ts';
+import type { Reader } from '#register/actors/core/territory.queries.ts';
 import type { ImportNow } from '../queries.ts';
 import { type Candidate, earlierLists } from './candidates.queries.ts';
 import { correctionOption, versionOption, versionWords } from './messages.ts';

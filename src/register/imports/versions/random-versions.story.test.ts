@@ -1,6 +1,7 @@
 // A list and then its edited version give what the edited version gives alone, and undoing gives the first again.
 import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
+import { tableWords } from '#register/team-table/table/messages.ts';
 import { saveForm } from '../../../../test/harness/actor-steps.ts';
 import { nameOf, perimeterCode, townsInside } from '../../../../test/harness/counting-model.ts';
 import { applied, headline, previewed, undo } from '../../../../test/harness/list-versions.ts';
@@ -10,7 +11,6 @@ import { sampleLives } from '../../../../test/harness/random-life.ts';
 import { withOtherSite } from '../../../../test/harness/two-sites.ts';
 import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
 import { onEmpty, type World } from '../../../../test/harness/world.ts';
-import { tableWords } from '../../table/messages.ts';
 
 const size = 16;
 const company = fc.record({

@@ -2,12 +2,12 @@
 import { sql } from 'kysely';
 import { withPauses } from '#kit/base/sequence.ts';
 import type { ReadDb } from '#kit/db/database.ts';
-import type { KnownActor, Match } from '../../actors/known-actor.rules.ts';
-import { ActorIndex } from '../../actors/name-index.rules.ts';
-import { SiteBearers } from '../../actors/site-bearers.rules.ts';
-import { owned, type Reader } from '../../core/territory.queries.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
-import type { RowRemark } from '../../model/import-row.rules.ts';
+import type { KnownActor, Match } from '#register/actors/actors/known-actor.rules.ts';
+import { ActorIndex } from '#register/actors/actors/name-index.rules.ts';
+import { SiteBearers } from '#register/actors/actors/site-bearers.rules.ts';
+import { owned, type Reader } from '#register/actors/core/territory.queries.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import type { RowRemark } from '#register/actors/model/import-row.rules.ts';
 import { inRowBatches } from '../batches/limits.rules.ts';
 import { isRenamedOrMoved } from '../changes/same-list.queries.ts';
 import { matchRemark, soughtOfRow } from '../identity/remarks.rules.ts';

@@ -2,8 +2,8 @@
 import { sql } from 'kysely';
 import { withPauses } from '#kit/base/sequence.ts';
 import type { ReadDb } from '#kit/db/database.ts';
-import { owned, type Reader } from '../../core/territory.queries.ts';
-import { headingKey, type MappedColumn } from '../../model/import-fields.rules.ts';
+import { owned, type Reader } from '#register/actors/core/territory.queries.ts';
+import { headingKey, type MappedColumn } from '#register/actors/model/import-fields.rules.ts';
 import { isContactColumn } from '../changes/contacts.rules.ts';
 import type { MatchedRow } from '../plan-import.rules.ts';
 import type { ImportNow } from '../queries.ts';

@@ -1,5 +1,5 @@
 import type { Choices } from '#kit/imports/target.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
 
 /** The question: the id of the import that a file replaces, a `correctionOf` an import, or `none`. */
 export const replacesField = 'replaces';

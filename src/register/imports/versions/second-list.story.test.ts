@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { questionName } from '#kit/imports/questions.ts';
+import { actorFieldNames } from '#register/actors/actors/fields.messages.ts';
+import { territoryWords } from '#register/actors/figures/territory-definitions.rules.ts';
 import { saveForm } from '../../../../test/harness/actor-steps.ts';
 import { caseBytes } from '../../../../test/harness/cases.ts';
 import { criteriaFields, writeRules } from '../../../../test/harness/champions-steps.ts';
@@ -16,8 +18,6 @@ import { storedRow, storedRows } from '../../../../test/harness/stored.ts';
 import { rowsOf } from '../../../../test/harness/table-steps.ts';
 import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
 import { onPeople } from '../../../../test/harness/world.ts';
-import { actorFieldNames } from '../../actors/fields.messages.ts';
-import { territoryWords } from '../../figures/territory-definitions.rules.ts';
 import { summaryWords } from '../changes/summary.messages.ts';
 import { raisedToDateField } from '../column-values.rules.ts';
 import { identityWords } from '../identity/messages.ts';

@@ -1,14 +1,20 @@
 // What a row takes back of the values that its list gave before.
-import { addedValues, addsUp, deniedValues, type Standing, shownValue } from '../../actors/values.rules.ts';
+import {
+  addedValues,
+  addsUp,
+  deniedValues,
+  type Standing,
+  shownValue,
+} from '#register/actors/actors/values.rules.ts';
 import {
   type ActorField,
   type FieldValue,
   sameContent,
   type ValueContent,
-} from '../../model/actor-fields.rules.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
-import type { Difference } from '../../model/import-plan.rules.ts';
-import type { RowRemark } from '../../model/import-row.rules.ts';
+} from '#register/actors/model/actor-fields.rules.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import type { Difference } from '#register/actors/model/import-plan.rules.ts';
+import type { RowRemark } from '#register/actors/model/import-row.rules.ts';
 import type { Stated } from '../batches/given.rules.ts';
 import type { GivenValue } from '../read-row.rules.ts';
 

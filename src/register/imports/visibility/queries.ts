@@ -1,8 +1,8 @@
 import { sql } from 'kysely';
 import { among } from '#kit/db/parameters.ts';
-import { stayingTeamOnly } from '../../actors/withdrawn.queries.ts';
-import type { Reader } from '../../core/territory.queries.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
+import { stayingTeamOnly } from '#register/actors/actors/withdrawn.queries.ts';
+import type { Reader } from '#register/actors/core/territory.queries.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
 import { type PlannedRow, storedIds } from '../plan-import.rules.ts';
 import { isTeamOnly, rowVisibility } from './rules.ts';
 

@@ -4,10 +4,10 @@ import { parseBoolean } from '#kit/base/boolean.ts';
 import { plainWords, tidyValue } from '#kit/base/text.ts';
 import { mostly } from '#kit/imports/column-values.ts';
 import { withoutPageLinks } from '#kit/imports/rows.ts';
-import type { Visibility } from '../../core/visibility.rules.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
-import type { ImportSource } from '../../model/import-plan.rules.ts';
-import type { RowRemark } from '../../model/import-row.rules.ts';
+import type { Visibility } from '#register/actors/core/visibility.rules.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import type { ImportSource } from '#register/actors/model/import-plan.rules.ts';
+import type { RowRemark } from '#register/actors/model/import-row.rules.ts';
 
 /** A source that anybody can read has an address or a licence. */
 export function citesPublicSource({ url, licence }: Pick<ImportSource, 'url' | 'licence'>): boolean {

@@ -2,9 +2,9 @@
 import { sql } from 'kysely';
 import type { JournalEvent } from '#journal/record.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { holdValues } from '../../actors/values.queries.ts';
-import { owned, ownedActor, type Reader } from '../../core/territory.queries.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
+import { holdValues } from '#register/actors/actors/values.queries.ts';
+import { owned, ownedActor, type Reader } from '#register/actors/core/territory.queries.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
 import type { ImportNow, Judged } from '../queries.ts';
 import { publishesTags } from './rules.ts';
 import { privateTags } from './tags.queries.ts';

@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Review } from '#kit/imports/review.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import type { Reader } from '../../core/territory.queries.ts';
+import type { Reader } from '#register/actors/core/territory.queries.ts';
 import { ownOf } from '../own-columns.rules.ts';
 import type { ImportNow } from '../queries.ts';
 import { publicationWords } from './messages.ts';

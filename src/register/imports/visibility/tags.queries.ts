@@ -1,10 +1,10 @@
 // The private columns of tags that a public list fills, and those of them that it may make public.
 import { sql } from 'kysely';
-import { type Reader, territoryOf } from '../../core/territory.queries.ts';
-import type { OwnColumn } from '../../fields/field.rules.ts';
-import { ownColumns } from '../../fields/queries.ts';
-import type { MappedColumn } from '../../model/import-fields.rules.ts';
-import { holdsTags } from '../../model/tags.rules.ts';
+import { type Reader, territoryOf } from '#register/actors/core/territory.queries.ts';
+import type { OwnColumn } from '#register/actors/fields/field.rules.ts';
+import { ownColumns } from '#register/actors/fields/queries.ts';
+import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
+import { holdsTags } from '#register/actors/model/tags.rules.ts';
 import type { ImportNow } from '../queries.ts';
 import { citesPublicSource } from './rules.ts';
 

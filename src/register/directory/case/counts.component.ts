@@ -1,0 +1,99 @@
+// Plain counts of the territory's companies. They claim nothing, and stand for its findings until the team keeps one.
+import type { Said } from '#kit/base/i18n.ts';
+import { memoize } from '#kit/base/memoize.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { countIn, type ListedRow, listedRows } from '#register/actors/core/listed.queries.ts';
+import { domains } from '#register/actors/core/vocabulary.rules.ts';
+import { type DirectoryMeasure, measureTerritory } from '#register/actors/figures/measure.queries.ts';
+import { territoryWords } from '#register/actors/figures/territory-definitions.rules.ts';
+import { perimeterName } from '#register/actors/figures/territory-totals.rules.ts';
+import { directoryNote, numberText } from '#register/observatory/findings/directory.rules.ts';
+import type { ShownFinding } from '#register/observatory/findings/model/card.component.tsx';
+import { inBoth, type PictureItem } from '#register/observatory/findings/model/finding.rules.ts';
+import { countWords } from './messages.ts';
+
+const barsMax = 7;
+const periodYears = 5;
+const periodsMax = 5;
+const sectorNames: Readonly<Record<string, Said>> = domains;
+
+const same = (text: string): Said => inBoth(() => text);
+const item = (label: Said, value: number): PictureItem => ({ label, value, text: numberText(value) });
+
+function largest(keys: readonly string[], labelOf: (key: string) => Said): PictureItem[] {
+  const counts = new Map<string, number>();
+  for (const key of keys) countIn(counts, key);
+  return [...counts]
+    .sort(([a, many], [b, more]) => more - many || a.localeCompare(b))
+    .slice(0, barsMax)
+    .map(([key, count]) => ({
+      ...item(labelOf(key), count),
+      isHighlighted: count === Math.max(...counts.values()),
+    }));
+}
+
+/** Periods of equal length that end with the latest year, after one for all that is earlier. */
+function periods(years: readonly number[]): PictureItem[] {
+  const last = years.reduce((a, b) => Math.max(a, b), 0);
+  const first = last + 1 - periodYears * (periodsMax - 1);
+  const between = (from: number, to: number): number => years.filter((one) => one >= from && one < to).length;
+  const starts = Array.from({ length: periodsMax - 1 }, (_, at) => first + at * periodYears);
+  const items = [
+    item(
+      inBoth((lang) => countWords.before[lang](first)),
+      between(0, first),
+    ),
+    ...starts.map((from) =>
+      item(same(`${from}–${from + periodYears - 1}`), between(from, from + periodYears)),
+    ),
+  ];
+  const most = Math.max(...items.map((one) => one.value));
+  return items
+    .slice(items.findIndex((one) => one.value > 0))
+    .map((one) => ({ ...one, isHighlighted: one.value === most }));
+}
+
+const countsOf = memoize(({ companies, perimeter, day }: DirectoryMeasure, listed: readonly ListedRow[]) => {
+  const ids = new Set(companies.map((one) => one.organisation.id));
+  const rows = listed.filter((row) => ids.has(row.id));
+  const note = directoryNote(
+    { perimeter: perimeterName(perimeter), day },
+    territoryWords.companiesDefinition,
+  );
+  const card = (topic: 'sectors' | 'towns' | 'years', known: number, items: PictureItem[]): ShownFinding[] =>
+    // A picture of under half the companies would not describe the territory.
+    items.length < 2 || 2 * known < rows.length
+      ? []
+      : [
+          {
+            sentence: countWords[topic],
+            values: {},
+            caption: inBoth((lang) =>
+              countWords[`${topic}Known`][lang](numberText(known)[lang], numberText(rows.length)[lang]),
+            ),
+            picture: { kind: topic === 'years' ? 'columns' : 'bars', items },
+            caveat: null,
+            note,
+          },
+        ];
+  const sectors = rows
+    .map((row) => row.domains.filter((one) => one in sectorNames))
+    .filter((own) => own.length > 0);
+  const towns = rows.flatMap((row) => row.commune ?? []);
+  const years = rows.flatMap((row) => (row.activeFrom ? Number(row.activeFrom.slice(0, 4)) : []));
+  return [
+    ...card(
+      'sectors',
+      sectors.length,
+      largest(sectors.flat(), (code) => sectorNames[code] ?? same(code)),
+    ),
+    ...card('years', years.length, periods(years)),
+    ...card('towns', towns.length, largest(towns, same)),
+  ];
+});
+
+/** By sector, year of founding and town. */
+export async function plainCounts(ctx: Ctx): Promise<ShownFinding[]> {
+  return countsOf(await measureTerritory(ctx, civilDay(ctx.now())), await listedRows(ctx));
+}

@@ -1,0 +1,65 @@
+// A kept finding as a data block: its sentence is the title.
+import type { Lang } from '#kit/base/i18n.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { bareSvg } from '#kit/http/svg-file.tsx';
+import { findingWords } from '#register/observatory/findings/messages.ts';
+import { type Finding, sentenceOf } from '#register/observatory/findings/model/finding.rules.ts';
+import { datedSource, itemsOf, remarkText } from '#register/observatory/findings/model/shown.rules.ts';
+import { findingSketch } from '#register/observatory/findings/model/sketch.component.tsx';
+import { keptFinding, keptFindings } from '#register/observatory/findings/queries.ts';
+import { type BlockChoice, type BlockTexts, type DirectoryBlock, findingPrefix } from './rules.ts';
+
+/** They have no caption, which would stay in the text with its figures once these have changed. */
+export async function findingChoices(ctx: Ctx, lang: Lang): Promise<BlockChoice[]> {
+  return (await keptFindings(ctx)).map((finding) => ({
+    id: findingPrefix + finding.key,
+    label: findingWords.choice[lang](sentenceOf(finding, lang)),
+    caption: '',
+  }));
+}
+
+/** Without a picture file: its reader draws it from its shape. */
+export function findingChart(finding: Finding, today: string): DirectoryBlock {
+  const { picture, note } = finding;
+  // A block's date is a day. A list that has only a month or a year gives it with its name.
+  const isDay = /^\d{4}-\d\d-\d\d$/.test(note.day);
+  const texts = (lang: Lang): BlockTexts => ({
+    title: sentenceOf(finding, lang),
+    items: itemsOf(picture).map((one) => ({
+      label: one.label[lang],
+      text: one.text[lang],
+      value: one.value,
+      note: one.note?.[lang] ?? '',
+      ...(one.isHighlighted && { isHighlighted: true }),
+    })),
+    caption: finding.caption[lang],
+    ...(finding.caveat && { caveat: finding.caveat[lang] }),
+    remark: remarkText(finding, lang),
+    definition: note.definition[lang],
+    perimeter: note.perimeter[lang],
+    source: isDay ? note.source[lang] : datedSource(finding, lang),
+  });
+  return {
+    kind: 'chart',
+    shape: picture.kind,
+    day: isDay ? note.day : today,
+    fr: texts('fr'),
+    en: texts('en'),
+  };
+}
+
+/** Null unless it is kept and still holds. */
+export async function findingBlock(ctx: Ctx, id: string): Promise<DirectoryBlock | null> {
+  const finding = await keptFinding(ctx, id.slice(findingPrefix.length));
+  if (!finding) return null;
+  const svgIn = (lang: Lang): string =>
+    bareSvg({ lang, title: sentenceOf(finding, lang), ...findingSketch(finding.picture, lang) });
+  return {
+    ...findingChart(finding, civilDay(ctx.now())),
+    kind: 'map',
+    isWide: true,
+    svg: svgIn('fr'),
+    svgEn: svgIn('en'),
+  };
+}

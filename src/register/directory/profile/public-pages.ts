@@ -1,0 +1,26 @@
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { Entry, PublicPages } from '#kit/context/public-pages.ts';
+import { findActor } from '#register/actors/actors/actor.queries.ts';
+import { actorAddresses, countActorAddresses } from '#register/actors/actors/addresses.queries.ts';
+import { actorLogos } from '#register/actors/logos/queries.ts';
+import { actorEntry } from './entry.rules.ts';
+
+async function findProfile(ctx: Ctx, path: string): Promise<Entry | undefined> {
+  const [, slug] = /^\/acteurs\/([a-z0-9-]+)$/.exec(path) ?? [];
+  const profile = slug && (await findActor(ctx, slug));
+  if (!profile) return undefined;
+  return { ...actorEntry(profile.actor), picture: (await actorLogos(ctx, [slug])).get(slug)?.sha256 };
+}
+
+export const profilePages: PublicPages = {
+  largeKinds: [
+    { routes: ['/acteurs/:slug'], count: countActorAddresses, range: actorAddresses, find: findProfile },
+  ],
+  details: ['/acteurs/:slug/chiffres', '/acteurs/:slug/faits'],
+  notIndexed: [
+    '/acteurs/:slug/valeurs',
+    '/acteurs/:slug/mise-en-relation',
+    '/acteurs/:slug/revendication',
+    '/acteurs/:slug/revendication/envoi',
+  ],
+};

@@ -1,0 +1,153 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { parse } from 'csv-parse/sync';
+import { findTerritory } from '#register/actors/places/territory-codes.rules.ts';
+import { sharedData } from '../../../../test/harness/shared-data.ts';
+import { type Finding, sentenceOf } from '../findings/model/finding.rules.ts';
+import { compare } from './comparison.rules.ts';
+import { countCompanies, coversCountry, type ListedCompany, sumOfTallies } from './counts.rules.ts';
+import { findingsOf } from './findings.rules.ts';
+import { specialitiesOf } from './specialities.rules.ts';
+
+const [grenoble, voiron, paris, lyon, toulouse, nantes] = [
+  '38185',
+  '38563',
+  '75056',
+  '69123',
+  '31555',
+  '44109',
+] as const;
+
+function companies(place: string, count: number, label = 'health', euros = 0): ListedCompany[] {
+  const raised = euros > 0 ? { all: 100 * euros } : {};
+  return Array.from({ length: count }, () => ({ place, labels: [label], founded: null, raised }));
+}
+
+function findings(all: readonly ListedCompany[], codes = ['200040715']): Map<string, Finding> {
+  const list = {
+    key: '1',
+    source: { title: 'L', publisher: 'L' },
+    day: '2025',
+    counts: countCompanies(all, 'startups'),
+    isPublic: true,
+    hiddenPeriods: [],
+    earlier: null,
+  };
+  const comparison = compare(
+    list,
+    codes.flatMap((code) => findTerritory(code) ?? []),
+  );
+  assert.ok(comparison);
+  return new Map(findingsOf(comparison).map((one) => [one.key, one]));
+}
+
+test('a list covers the country if it is spread over ten regions', () => {
+  const capitals = '75056 69123 31555 44109 13055 33063 59350 35238 67482 76540'.split(' ');
+  const spread = capitals.flatMap((code) => Array<string>(10).fill(code));
+  assert.equal(coversCountry(spread), true);
+  assert.equal(coversCountry(spread.slice(1)), false);
+  assert.equal(coversCountry([...spread, ...Array<string>(60).fill(grenoble)]), false);
+  assert.equal(coversCountry([...spread, ...Array<null>(100).fill(null)]), false);
+});
+
+test('a rank names its group and who is ahead, and needs five companies in the first third', () => {
+  const others = [...companies(paris, 900), ...companies(lyon, 20)];
+  const density = findings([...others, ...companies(grenoble, 20)]).get('rank-density-1');
+  assert.ok(density);
+  assert.match(sentenceOf(density, 'en'), /^Ranked 2nd of 16 .*, after Paris, .*“L”$/);
+  assert.equal(findings([...others, ...companies(grenoble, 4)]).size, 0);
+  const ahead = [toulouse, nantes, '33063', '35238'].flatMap((code) => companies(code, 90));
+  assert.equal(findings([...others, ...ahead, ...companies(grenoble, 5)]).size, 0);
+});
+
+test('a sum says what one company weighs, and draws no place of one or two companies', () => {
+  const funds = findings([
+    ...companies(grenoble, 5, 'health', 1e6),
+    ...companies(grenoble, 1, 'health', 95e6),
+    ...companies(lyon, 10, 'health', 2e6),
+    ...companies(nantes, 2, 'health', 7e6),
+  ]).get('rank-funds-all-1');
+  assert.ok(funds && funds.picture.kind === 'bars');
+  assert.match(
+    funds.caveat?.en ?? '',
+    /accounts for 95\s?%.*Without it, the territory would rank 3rd.*Nantes/,
+  );
+  assert.match(sentenceOf(funds, 'en'), /^Ranked 1st .*, but 3rd without its top company$/);
+  assert.deepEqual(
+    funds.picture.items.map(({ label }) => label.fr),
+    ['Grenoble', 'Lyon'],
+  );
+});
+
+test('a rank says who is almost level, and a very small amount is unknown', () => {
+  const found = findings([
+    ...companies(grenoble, 5, 'health', 2e6),
+    ...companies(grenoble, 2, 'health', 1e4),
+    ...companies(lyon, 6, 'health', 1.6e6),
+  ]);
+  for (const key of ['rank-companies-1', 'rank-funds-all-1'])
+    assert.match(found.get(key)?.caveat?.en ?? '', /Almost level with: Lyon/);
+  assert.doesNotMatch(found.get('rank-density-1')?.caveat?.en ?? '', /Almost/);
+  assert.match(found.get('rank-funds-all-1')?.note.definition.en ?? '', /for 5 of its 7 /);
+});
+
+test('a speciality gives the share outside a place that fills the list', () => {
+  const found = findings([
+    ...companies(grenoble, 20, 'robotics'),
+    ...companies(lyon, 100, 'robotics'),
+    ...companies(lyon, 80),
+    ...companies(paris, 800),
+  ]);
+  const speciality = [...found.values()].find(({ kind }) => kind === 'speciality');
+  assert.match(speciality?.caveat?.en ?? '', /Without Paris, the share in France is 60\s?%/);
+});
+
+test('a perimeter of several EPCI is compared as one, and says so', () => {
+  const all = [...companies(grenoble, 4), ...companies(voiron, 4), ...companies(paris, 10)];
+  const density = findings(all, ['200040715', '243800984']).get('rank-density-1');
+  assert.ok(density);
+  assert.match(sentenceOf(density, 'en'), /^Taken as one, 1st against 15 /);
+  assert.match(density.caveat?.en ?? '', /made of 2 /);
+});
+
+test('a speciality needs five companies and a gap that chance does not explain', () => {
+  const special = (here: number, elsewhere: number): boolean =>
+    [
+      ...findings([
+        ...companies(grenoble, here, 'robotics'),
+        ...companies(grenoble, 20 - here),
+        ...companies(paris, elsewhere, 'robotics'),
+        ...companies(paris, 500 - elsewhere),
+      ]).values(),
+    ].some(({ kind }) => kind === 'speciality');
+  assert.deepEqual([special(5, 5), special(4, 1), special(5, 50)], [true, false, false]);
+});
+
+const file = sharedData('startup_lists/df_french_tech.csv');
+
+test('at most 5 % of random groups of fifty real companies get a speciality', { skip: !file }, (t) => {
+  const rows: Record<string, string>[] = parse(readFileSync(file ?? ''), { columns: true });
+  const { tags, communes } = countCompanies(
+    rows.map((row, at) => ({
+      place: String(at),
+      labels: Object.entries(row).flatMap(([heading, cell]) => (/^(field|mot)/.test(heading) && cell) || []),
+      founded: null,
+      raised: {},
+    })),
+    'startups',
+  );
+  const country = sumOfTallies(Object.values(communes));
+  let seed = 1;
+  const groups = Array.from({ length: 500 }, () => {
+    const drawn = new Set<number>();
+    while (drawn.size < 50) {
+      seed = (seed * 48_271) % 2_147_483_647;
+      drawn.add(seed % rows.length);
+    }
+    return sumOfTallies([...drawn].map((at) => communes[at]));
+  });
+  const found = groups.filter((group) => specialitiesOf(tags, group, country).length > 0).length;
+  t.diagnostic(`${found} of 500`);
+  assert.ok(tags.length > 50 && found <= 25, `${found} of 500`);
+});

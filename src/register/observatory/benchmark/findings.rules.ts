@@ -1,0 +1,316 @@
+// The findings that a national list supports: ranks, specialities, and growth between two of its versions.
+import type { Said } from '#kit/base/i18n.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { type Finding, inBoth } from '../findings/model/finding.rules.ts';
+import { type Area, type Comparison, ownTally } from './comparison.rules.ts';
+import { sumOfTallies } from './counts.rules.ts';
+import {
+  barsOf,
+  closeBehind,
+  isTooFew,
+  labelOf,
+  type Measure,
+  measuresOf,
+  rankWithoutLargest,
+  shareText,
+  standingOf,
+} from './measures.rules.ts';
+import {
+  groupName,
+  joined,
+  listName,
+  noteOf,
+  perimeterCaveat,
+  sumCaveat,
+  sumDefinition,
+} from './notes.rules.ts';
+import { specialitiesOf, type TagShare } from './specialities.rules.ts';
+import { tagName } from './tags.rules.ts';
+import { benchmarkWords, numberText, rankText, subjects } from './words.rules.ts';
+
+const companiesMin = 5;
+const groupMin = 8;
+const barsMax = 7;
+
+function mayPublish({ list }: Comparison, { period = '' }: Pick<Measure, 'period'> = {}): boolean {
+  return list.isPublic && !list.hiddenPeriods.includes(period);
+}
+
+/** The first ones, so that no bar hides who is ahead, and the territory wherever it stands. */
+function leaders(own: Area, others: readonly Area[], of: (area: Area) => number, count: number): Area[] {
+  return [
+    own,
+    ...others
+      .filter((one) => of(one) > 0)
+      .sort((a, b) => of(b) - of(a))
+      .slice(0, count - 1),
+  ];
+}
+
+function rankSentence(comparison: Comparison, measure: Measure, rank: number, tied: number): Said {
+  const { isComposite, level, floor, list } = comparison;
+  const isLarge = level === 'epci' && floor === 400_000 && !list.counts.invented;
+  const group = isLarge
+    ? { fr: 'grandes intercommunalités', en: 'large urban areas' }
+    : groupName(comparison);
+  const place = { fr: `{rank} rang${tied > 0 ? ' ex æquo' : ''}`, en: `${tied > 0 ? 'joint ' : ''}{rank}` };
+  const after = rank === 2 ? { fr: ', après {first},', en: ', after {first},' } : { fr: '', en: '' };
+  const among = isComposite
+    ? {
+        fr: `Pris d’un bloc, au ${place.fr} face à {others}`,
+        en: `Taken as one, ${place.en} against {others}`,
+      }
+    : { fr: `Au ${place.fr} des {group}`, en: `Ranked ${place.en} of {group}` };
+  const without =
+    rankWithoutLargest(comparison, measure) === null
+      ? { fr: '', en: '' }
+      : {
+          fr: ', mais au {without} sans sa première entreprise',
+          en: ', but {without} without its top company',
+        };
+  return {
+    fr: `${among.fr} ${group.fr}${after.fr} pour ${measure.phrase.fr} la liste {list}${without.fr}`,
+    en: `${among.en} ${group.en}${after.en} for ${measure.phrase.en} the list {list}${without.en}`,
+  };
+}
+
+function closeCaveat(comparison: Comparison, measure: Measure): Said | false {
+  const close = closeBehind(comparison, measure);
+  const names = inBoth((lang) =>
+    close
+      .slice(0, 3)
+      .map((one) => labelOf(one, comparison)[lang])
+      .join(', '),
+  );
+  return (
+    close.length > 0 && {
+      fr: `Presque à égalité avec\u00a0: ${names.fr}${close.length > 3 ? '…' : '.'}`,
+      en: `Almost level with: ${names.en}${close.length > 3 ? '…' : '.'}`,
+    }
+  );
+}
+
+/** What would make a true rank misleading if it went unsaid. */
+function rankCaveat({ own, group, country }: Comparison, measure: Measure, rank: number): Said | false {
+  const average = measure.text(measure.of(country));
+  const bySize = standingOf(own, group, ({ population }) => population).rank;
+  if (measure.isPerInhabitant)
+    return (
+      measure.of(country) > measure.of(own) && {
+        fr: `C’est moins que la moyenne nationale de la liste (${average.fr}).`,
+        en: `This is below the list’s national average (${average.en}).`,
+      }
+    );
+  return (
+    bySize <= rank && {
+      fr: `Le territoire est au ${rankText(bySize).fr} rang par sa population.`,
+      en: `The territory ranks ${rankText(bySize).en} by population.`,
+    }
+  );
+}
+
+function rankFinding(comparison: Comparison, measure: Measure): Finding[] {
+  const { own, group, list, isComposite } = comparison;
+  const { rank, ahead, tied } = standingOf(own, group, measure.of);
+  const size = group.length + 1;
+  const companies = measure.period ? (own.tally.raised[measure.period]?.companies ?? 0) : own.tally.companies;
+  if (size < groupMin || companies < companiesMin || 3 * (rank + tied) > size) return [];
+  const drawn = leaders(own, group, measure.of, barsMax);
+  const [count, names] = [numberText(isComposite ? group.length : size), groupName(comparison)];
+  const reserve = rankCaveat(comparison, measure, rank);
+  const isCut = rank > barsMax;
+  const without = rankWithoutLargest(comparison, measure);
+  return [
+    {
+      key: `rank-${measure.key}-${list.key}`,
+      kind: 'rank',
+      sentence: rankSentence(comparison, measure, rank, tied),
+      values: {
+        rank: rankText(rank),
+        [isComposite ? 'others' : 'group']: count,
+        figure: measure.text(measure.of(own)),
+        list: listName(comparison),
+        ...(ahead[0] && { first: labelOf(ahead[0], comparison) }),
+        ...(without !== null && { without: rankText(without) }),
+      },
+      claim: `${rank} ${tied} ${without} ${comparison.floor} ${ahead.slice(0, 3).map(({ code }) => code)}`,
+      caption: {
+        fr: `${measure.name.fr}, ${isComposite ? 'face à' : 'parmi les'} ${count.fr} ${names.fr}${isCut ? '\u00a0: les six en tête, puis le territoire' : ''}`,
+        en: `${measure.name.en}, ${isComposite ? 'against' : 'among the'} ${count.en} ${names.en}${isCut ? ': the top six, then the territory' : ''}`,
+      },
+      picture: {
+        kind: 'bars',
+        items: barsOf(
+          comparison,
+          drawn.filter((one) => !isTooFew(one, measure)),
+          measure,
+        ),
+      },
+      caveat: joined(
+        perimeterCaveat(comparison),
+        closeCaveat(comparison, measure),
+        sumCaveat(comparison, drawn, measure),
+        reserve,
+      ),
+      note: noteOf(comparison, sumDefinition(comparison, measure)),
+      isPublishable: mayPublish(comparison, measure),
+      strength: Math.max(
+        5,
+        (measure.key === 'density' && list.counts.subject !== 'funded'
+          ? 95
+          : measure.isPerInhabitant
+            ? 72
+            : 62) -
+          4 * Math.min(rank - 1, 12) -
+          (reserve || without !== null ? 15 : 0) -
+          (measure.period ? 4 : 0),
+      ),
+    },
+  ];
+}
+
+/** With fewer companies, a place's share says little. */
+const comparedMin = 10;
+
+function shareBars(comparison: Comparison, { at }: TagShare): Pick<Finding, 'picture'> {
+  const { own, group, country } = comparison;
+  const of = ({ tally }: Area): number => (tally.tags[at] ?? 0) / tally.companies;
+  const large = group.filter(({ tally }) => tally.companies >= comparedMin);
+  const whole = { label: benchmarkWords.wholeList, value: of(country), text: shareText(of(country)) };
+  const items = barsOf(comparison, leaders(own, large, of, barsMax - 1), { of, text: shareText });
+  return { picture: { kind: 'bars', items: [...items, whole] } };
+}
+
+/** One place may fill most of a list. Says the share elsewhere, if the territory then stands out much less. */
+function elsewhereCaveat(comparison: Comparison, { at, total }: TagShare): Said | false {
+  const { others, country } = comparison;
+  const large = others.find(({ tally }) => 3 * tally.companies > country.tally.companies);
+  if (!large) return false;
+  const share = (total - (large.tally.tags[at] ?? 0)) / (country.tally.companies - large.tally.companies);
+  const [name, text] = [labelOf(large, comparison), shareText(share)];
+  return (
+    share > (1.25 * total) / country.tally.companies && {
+      fr: `Hors ${name.fr}, la part en France est de ${text.fr}.`,
+      en: `Without ${name.en}, the share in France is ${text.en}.`,
+    }
+  );
+}
+
+function specialityFinding(comparison: Comparison, speciality: TagShare, position: number): Finding {
+  const { own, country, list } = comparison;
+  const { tag, at, count, total, ratio } = speciality;
+  const { many } = subjects[list.counts.subject];
+  const isConcentrated = total <= 100 && 10 * count >= total;
+  const [name, group, left] = [tagName(tag), groupName(comparison), list.counts.unplaced.tags[at] ?? 0];
+  const values = {
+    sector: name,
+    count: numberText(count),
+    companies: numberText(own.tally.companies),
+    total: numberText(total),
+    share: shareText(count / own.tally.companies),
+    national: shareText(total / country.tally.companies),
+    ratio: inBoth((lang) => formatNumber(Math.floor(10 * ratio) / 10, lang, 1)),
+    list: listName(comparison),
+  };
+  const bars = {
+    fr: ` Le graphique montre les premières des ${group.fr} qui ont au moins ${comparedMin} entreprises dans la liste.`,
+    en: ` The chart shows the leading ${group.en} that have at least ${comparedMin} companies in the list.`,
+  };
+  return {
+    key: `speciality-${tag.key.replace(/[^a-z0-9]/g, '').slice(0, 36) || at}-${list.key}`,
+    kind: 'speciality',
+    sentence: isConcentrated
+      ? {
+          fr: `{sector}\u00a0: {count} des {total} ${many.fr} que la liste {list} localise en France sont ici`,
+          en: `{sector}: {count} of the {total} ${many.en} that the list {list} locates in France are here`,
+        }
+      : {
+          fr: `{sector}\u00a0: la liste {list} y classe {count} ${many.fr} d’ici, soit {share}, contre {national} en France`,
+          en: `{sector}: the list {list} gives this tag to {count} local ${many.en}, or {share}, against {national} in France`,
+        },
+    values,
+    claim: `${Math.floor((10 * count) / own.tally.companies)} ${Math.floor((10 * count) / total)} ${Math.floor(ratio)}`,
+    caption: {
+      fr: `${values.count.fr} des ${values.companies.fr} ${many.fr} du territoire dans la liste, soit ${values.ratio.fr} fois la part de ce secteur dans toute la liste`,
+      en: `${values.count.en} of the territory’s ${values.companies.en} ${many.en} in the list, or ${values.ratio.en} times this sector’s share of the whole list`,
+    },
+    ...(isConcentrated ? { picture: { kind: 'dots', count, total } } : shareBars(comparison, speciality)),
+    caveat: joined(
+      perimeterCaveat(comparison),
+      !isConcentrated && elsewhereCaveat(comparison, speciality),
+      isConcentrated &&
+        left > 0 && {
+          fr: `La liste en compte ${left} de plus, à l’étranger ou sans commune reconnue.`,
+          en: `The list has ${left} more, abroad or without a recognised town.`,
+        },
+    ),
+    note: noteOf(comparison, {
+      fr: `Entreprises auxquelles la liste donne le secteur ou le mot-clé «\u00a0${tag.label}\u00a0», parmi d’autres. Un tirage au hasard donnerait un tel écart moins d’une fois sur mille.${isConcentrated ? '' : bars.fr}`,
+      en: `Companies to which the list gives the sector or tag “${tag.label}”, among others. A random draw would give such a gap less than once in a thousand.${isConcentrated ? '' : bars.en}`,
+    }),
+    isPublishable: mayPublish(comparison),
+    strength: Math.max(30, 60 + Math.min(count, 25) - 4 * position + (isConcentrated ? 8 : 0)),
+  };
+}
+
+/** A list that grows everywhere says nothing of one place, so the territory must grow faster than the list. */
+function growthFinding(comparison: Comparison): Finding[] {
+  const { list, places, own, country } = comparison;
+  const { earlier } = list;
+  if (!earlier) return [];
+  const [before, after] = [ownTally(earlier.counts, places).companies, own.tally.companies];
+  const [allBefore, allAfter] = [
+    sumOfTallies(Object.values(earlier.counts.communes)).companies,
+    country.tally.companies,
+  ];
+  if (before < companiesMin || after - before < 3 || after / before <= allAfter / allBefore) return [];
+  const { many, name } = subjects[list.counts.subject];
+  const length = [4, 7].find((size) => earlier.day.slice(0, size) !== list.day.slice(0, size)) ?? 10;
+  const dateText = (day: string): Said => inBoth((lang) => formatPartialDate(day.slice(0, length), lang));
+  const values = {
+    before: numberText(before),
+    after: numberText(after),
+    first: dateText(earlier.day),
+    last: dateText(list.day),
+    list: listName(comparison),
+  };
+  const items = [
+    { label: values.first, value: before, text: values.before },
+    { label: values.last, value: after, text: values.after, isHighlighted: true },
+  ];
+  return [
+    {
+      key: `growth-${list.key}`,
+      kind: 'growth',
+      sentence: {
+        fr: `De {before} à {after} ${many.fr} d’ici dans la liste {list}, entre ses versions ({first} et {last})`,
+        en: `From {before} to {after} local ${many.en} in the list {list}, between its {first} and {last} versions`,
+      },
+      values,
+      claim: `${earlier.day} ${list.day} ${Math.floor((10 * after) / before)}`,
+      caption: inBoth(
+        (lang) => `${name[lang]}, ${lang === 'fr' ? 'dans le territoire' : 'in the territory'}`,
+      ),
+      picture: { kind: 'columns', items },
+      caveat: joined(list.counts.invented ? benchmarkWords.invented : null, {
+        fr: `Toute la liste passe de ${numberText(allBefore).fr} à ${numberText(allAfter).fr}. Une entrée dans la liste n’est pas toujours une création.`,
+        en: `The whole list went from ${numberText(allBefore).en} to ${numberText(allAfter).en}. A company that joins the list is not always new.`,
+      }),
+      note: noteOf(comparison, null),
+      isPublishable: list.isPublic && earlier.isPublic,
+      strength: 50,
+    },
+  ];
+}
+
+export function findingsOf(comparison: Comparison): Finding[] {
+  const { list, own, country } = comparison;
+  return [
+    ...measuresOf(comparison).flatMap((measure) => rankFinding(comparison, measure)),
+    ...specialitiesOf(list.counts.tags, own.tally, country.tally).map((one, at) =>
+      specialityFinding(comparison, one, at),
+    ),
+    ...growthFinding(comparison),
+  ];
+}

@@ -1,0 +1,144 @@
+// The figures by which places are compared, and a territory's rank for each.
+import type { Said } from '#kit/base/i18n.ts';
+import { formatShortAmount } from '#kit/base/money.ts';
+import { formatShare, roundedPercent } from '#kit/base/numbers.ts';
+import { inBoth, type PictureItem } from '../findings/model/finding.rules.ts';
+import { type Area, type Comparison, shortName } from './comparison.rules.ts';
+import { toDate } from './counts.rules.ts';
+import { benchmarkWords, numberText, subjects } from './words.rules.ts';
+
+export interface Measure {
+  readonly key: string;
+  readonly name: Said;
+  /** What follows « pour » in a sentence, before the list's name. */
+  readonly phrase: Said;
+  readonly isPerInhabitant: boolean;
+  /** Set for a sum of funds. */
+  readonly period?: string;
+  of(area: Area): number;
+  text(value: number): Said;
+}
+
+export function shareText(share: number): Said {
+  return inBoth((lang) => formatShare(100 * roundedPercent(share, share < 0.095 ? 1 : 0), lang));
+}
+
+function amountText(cents: number): Said {
+  return inBoth((lang) => formatShortAmount(BigInt(Math.round(cents)), lang));
+}
+
+function densityText(value: number): Said {
+  return inBoth((lang) => value.toLocaleString(lang, { minimumFractionDigits: 1, maximumFractionDigits: 1 }));
+}
+
+/** Funds to date, and those of the latest year that has at least half as many companies as the fullest. */
+function periodsOf({ country }: Comparison): string[] {
+  const years = Object.entries(country.tally.raised).filter(([period]) => period !== toDate);
+  const most = Math.max(...years.map(([, sum]) => sum.companies));
+  const latest = years.findLast(([, sum]) => 2 * sum.companies >= most);
+  return [...(latest ? [latest[0]] : []), ...(toDate in country.tally.raised ? [toDate] : [])];
+}
+
+function fundsMeasures(period: string): Measure[] {
+  const when =
+    period === toDate ? { fr: 'au total', en: 'in total' } : { fr: `en ${period}`, en: `in ${period}` };
+  return [true, false].map((isPerInhabitant) => {
+    const fr = `levés ${when.fr}${isPerInhabitant ? ', par habitant' : ''}`;
+    const en = `raised ${when.en}${isPerInhabitant ? ' per inhabitant' : ''}`;
+    return {
+      key: `funds-${period}${isPerInhabitant ? '-density' : ''}`,
+      name: { fr: `Fonds ${fr}`, en: `Funds ${en}` },
+      phrase: { fr: `les fonds ${fr}, selon`, en: `funds ${en}, according to` },
+      isPerInhabitant,
+      period,
+      of: ({ tally, population }) => (tally.raised[period]?.cents ?? 0) / (isPerInhabitant ? population : 1),
+      text: (cents) => amountText(isPerInhabitant && cents >= 1_000 ? 100 * Math.round(cents / 100) : cents),
+    };
+  });
+}
+
+export function measuresOf(comparison: Comparison): Measure[] {
+  const { name, many, of } = subjects[comparison.list.counts.subject];
+  return [
+    {
+      key: 'density',
+      name: { fr: `${name.fr} pour 100\u202f000 habitants`, en: `${name.en} per 100,000 inhabitants` },
+      phrase: { fr: `le nombre ${of} par habitant, dans`, en: `${many.en} per inhabitant in` },
+      isPerInhabitant: true,
+      of: ({ tally, population }) => (100_000 * tally.companies) / population,
+      text: densityText,
+    },
+    {
+      key: 'companies',
+      name,
+      phrase: { fr: `le nombre ${of} dans`, en: `the number of ${many.en} in` },
+      isPerInhabitant: false,
+      of: ({ tally }) => tally.companies,
+      text: numberText,
+    },
+    ...periodsOf(comparison).flatMap(fundsMeasures),
+  ];
+}
+
+export interface Standing {
+  readonly rank: number;
+  /** Those with more, the first first. */
+  readonly ahead: readonly Area[];
+  readonly tied: number;
+}
+
+export function standingOf(own: Area, others: readonly Area[], of: (area: Area) => number): Standing {
+  const ahead = others.filter((one) => of(one) > of(own)).sort((a, b) => of(b) - of(a));
+  return { rank: ahead.length + 1, ahead, tied: others.filter((one) => of(one) === of(own)).length };
+}
+
+/** A sum over one or two companies would tell what each raised. */
+export function isTooFew({ tally }: Area, { period }: Pick<Measure, 'period'>): boolean {
+  const companies = period === undefined ? 0 : (tally.raised[period]?.companies ?? 0);
+  return companies > 0 && companies < 3;
+}
+
+/** The share of the company that makes over a third of a sum, if there is one. */
+export function largestShare({ tally }: Area, { period = '' }: Pick<Measure, 'period'>): number | null {
+  const sum = tally.raised[period];
+  return sum && 3 * sum.largest > sum.cents ? sum.largest / sum.cents : null;
+}
+
+/** The territory's rank without the company that raised most, if it is then lower. */
+export function rankWithoutLargest({ own, group }: Comparison, measure: Measure): number | null {
+  const sum = own.tally.raised[measure.period ?? ''];
+  if (!sum || isTooFew(own, measure)) return null;
+  const rankAt = (part: number): number =>
+    1 + group.filter((one) => measure.of(one) > part * measure.of(own)).length;
+  const rank = rankAt(1 - sum.largest / sum.cents);
+  return rank > rankAt(1) ? rank : null;
+}
+
+/** The places just behind the territory: by one of its companies, or by a tenth of a sum. */
+export function closeBehind({ own, group }: Comparison, measure: Measure): Area[] {
+  const value = measure.of(own);
+  const least = value * (measure.period ? 0.9 : (own.tally.companies - 1.001) / own.tally.companies);
+  return group.filter(
+    (one) => measure.of(one) < value && measure.of(one) >= least && !isTooFew(one, measure),
+  );
+}
+
+export function labelOf(area: Area, { own, isComposite }: Comparison): Said {
+  return area === own && isComposite ? benchmarkWords.territory : inBoth(() => shortName(area));
+}
+
+/** The largest first. */
+export function barsOf(
+  comparison: Comparison,
+  areas: readonly Area[],
+  measure: Pick<Measure, 'of' | 'text'>,
+): PictureItem[] {
+  return areas
+    .map((area) => ({
+      label: labelOf(area, comparison),
+      value: measure.of(area),
+      text: measure.text(measure.of(area)),
+      isHighlighted: area === comparison.own,
+    }))
+    .sort((a, b) => b.value - a.value);
+}

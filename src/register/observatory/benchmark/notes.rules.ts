@@ -1,0 +1,127 @@
+// What every comparison says of its list, its group and its perimeter.
+import { counted } from '#kit/base/grammar.ts';
+import type { Said } from '#kit/base/i18n.ts';
+import { type FindingNote, inBoth } from '../findings/model/finding.rules.ts';
+import type { Area, Comparison } from './comparison.rules.ts';
+import { toDate } from './counts.rules.ts';
+import {
+  isTooFew,
+  labelOf,
+  largestShare,
+  type Measure,
+  rankWithoutLargest,
+  shareText,
+} from './measures.rules.ts';
+import { benchmarkWords, levels, numberText, rankText } from './words.rules.ts';
+
+export function listName({ list }: Comparison): Said {
+  return { fr: `«\u00a0${list.source.title}\u00a0»`, en: `“${list.source.title}”` };
+}
+
+/** Follows a number: « intercommunalités de plus de 400 000 habitants ». */
+export function groupName({ level, floor, list }: Comparison): Said {
+  const { fr, en } = list.counts.invented
+    ? { fr: 'territoires fictifs', en: 'fictitious territories' }
+    : levels[level];
+  const size = numberText(floor);
+  if (floor === 0) return { fr, en };
+  return { fr: `${fr} de plus de ${size.fr} habitants`, en: `${en} of over ${size.en} inhabitants` };
+}
+
+export function joined(...texts: readonly (Said | null | false)[]): Said | null {
+  const said = texts.flatMap((one) => one || []);
+  return said.length === 0 ? null : inBoth((lang) => said.map((one) => one[lang]).join(' '));
+}
+
+export function perimeterCaveat({ list, places, isComposite, level }: Comparison): Said | null {
+  if (list.counts.invented) return benchmarkWords.invented;
+  if (!isComposite) return null;
+  const [kind = level, other] = new Set(places.map((one) => one.kind));
+  const parts = other ? { fr: 'collectivités', en: 'areas' } : levels[kind];
+  return {
+    fr: `Le territoire réunit ${places.length} ${parts.fr}\u00a0: il est comparé d’un bloc à des ${levels[level].fr}.`,
+    en: `The territory is made of ${places.length} ${parts.en}, and is compared as one with single ${levels[level].en}.`,
+  };
+}
+
+/** For a sum that is drawn for these places. */
+export function sumCaveat(comparison: Comparison, areas: readonly Area[], measure: Measure): Said | null {
+  const names = (some: readonly Area[]): Said =>
+    inBoth((lang) => some.map((one) => labelOf(one, comparison)[lang]).join(', '));
+  const { own, list } = comparison;
+  const share = isTooFew(own, measure) ? null : largestShare(own, measure);
+  const lower = rankWithoutLargest(comparison, measure);
+  const without = share !== null && lower !== null && rankText(lower);
+  const few = areas.filter((one) => isTooFew(one, measure));
+  const led = areas.filter((one) => one !== own && !few.includes(one) && largestShare(one, measure) !== null);
+  return joined(
+    share !== null && {
+      fr: `Une seule entreprise fait ${shareText(share).fr} de la somme du territoire.`,
+      en: `One company accounts for ${shareText(share).en} of the territory’s sum.`,
+    },
+    without && {
+      fr: `Sans elle, il serait au ${without.fr} rang.`,
+      en: `Without it, the territory would rank ${without.en}.`,
+    },
+    led.length > 0 && {
+      fr: `Une entreprise fait plus du tiers de la somme pour\u00a0: ${names(led).fr}.`,
+      en: `One company makes over a third of the sum for: ${names(led).en}.`,
+    },
+    few.length > 0 && {
+      fr: `Somme non montrée, car elle vient d’une ou deux entreprises\u00a0: ${names(few).fr}.`,
+      en: `Not shown, as the sum comes from one or two companies: ${names(few).en}.`,
+    },
+    measure.period === toDate && {
+      fr: 'Ces totaux peuvent inclure des prêts et des subventions, et être plus anciens que la liste.',
+      en: 'These totals may include loans and grants, and may be older than the list.',
+    },
+    measure.period === list.day.slice(0, 4) && {
+      fr: 'L’année peut être incomplète dans la liste.',
+      en: 'The list may not cover the whole year.',
+    },
+  );
+}
+
+export function coverageText({ list, country }: Comparison): Said {
+  const { unplaced, abroad } = list.counts;
+  const [placed, away] = [numberText(country.tally.companies), numberText(abroad)];
+  const unknown = unplaced.companies - abroad;
+  const isOfRounds = list.counts.subject === 'funded';
+  return {
+    fr: `La liste, qui n’est pas un recensement, situe ${placed.fr} entreprises dans une commune française. Elle en a aussi ${numberText(unknown).fr} sans commune reconnue et ${away.fr} à l’étranger, qui ne sont pas comptées.${isOfRounds ? ' Une ligne qui n’est pas une levée de fonds, comme un prix ou un programme, ne compte pas.' : ''}`,
+    en: `The list, which is not a census, places ${placed.en} companies in a French town. It also has ${counted(unknown, 'en', 'company', 'companies')} without a recognised town and ${away.en} abroad, which are not counted.${isOfRounds ? ' A row that is not a funding round, such as a prize or a programme, does not count.' : ''}`,
+  };
+}
+
+export function noteOf(comparison: Comparison, definition: Said | null): FindingNote {
+  const { list, places, own, level } = comparison;
+  const { title, publisher } = list.source;
+  const names = places.map(({ name }) => name).join(', ') || own.name;
+  const rule = !list.counts.invented && {
+    fr: `Tous les lieux sont comptés dans le même fichier, avec les populations de l’Insee.${level === 'epci' ? ' Un nom de ville désigne toute son intercommunalité (EPCI).' : ''}`,
+    en: `Every place is counted from the same file, with INSEE’s populations.${level === 'epci' ? ' A town’s name stands for its whole group of towns (EPCI).' : ''}`,
+  };
+  return {
+    definition:
+      joined(definition, rule || benchmarkWords.invented, rule && coverageText(comparison)) ??
+      benchmarkWords.invented,
+    perimeter: inBoth(
+      (lang) => `${names} (${counted(own.population, lang, lang === 'fr' ? 'habitant' : 'inhabitant')})`,
+    ),
+    source: inBoth(() => (publisher && publisher !== title ? `${title} (${publisher})` : title)),
+    day: list.day,
+  };
+}
+
+/** How many of the territory's companies have an amount in a sum. */
+export function sumDefinition({ own }: Comparison, { period }: Measure): Said | null {
+  if (period === undefined) return null;
+  const [known, all] = [
+    numberText(own.tally.raised[period]?.companies ?? 0),
+    numberText(own.tally.companies),
+  ];
+  return {
+    fr: `Seuls comptent les montants de plus de 10\u202f000\u00a0€ que la liste donne en euros\u00a0: ici, pour ${known.fr} de ses entreprises sur ${all.fr}.`,
+    en: `Only the amounts of over €10,000 that the list gives in euros count: here, for ${known.en} of its ${all.en} companies.`,
+  };
+}

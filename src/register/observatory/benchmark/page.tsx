@@ -1,0 +1,201 @@
+import type { VNode } from 'preact';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
+import { EmptyState } from '#kit/ui/empty-state.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
+import { page } from '#kit/ui/page.tsx';
+import { settingsWords } from '#register/actors/core/settings.messages.ts';
+import { perimeterCodes } from '#register/actors/places/perimeter.queries.ts';
+import { findTerritory } from '#register/actors/places/territory-codes.rules.ts';
+import { FindingDrawing } from '../findings/model/card.component.tsx';
+import { noteText } from '../findings/model/shown.rules.ts';
+import { type Area, type Comparison, comparisonPath } from './comparison.rules.ts';
+import {
+  barsOf,
+  isTooFew,
+  labelOf,
+  type Measure,
+  measuresOf,
+  shareText,
+  standingOf,
+} from './measures.rules.ts';
+import { groupName, listName, noteOf, perimeterCaveat, sumCaveat } from './notes.rules.ts';
+import { comparisonWords } from './page.messages.ts';
+import { peersForm } from './peers.page.ts';
+import { peersOf } from './peers.rules.ts';
+import { chosenPeers, readComparisons } from './queries.ts';
+import { rareTags, specialitiesOf, tagShares } from './specialities.rules.ts';
+import { tagName } from './tags.rules.ts';
+import { numberText, rankText } from './words.rules.ts';
+
+/** GET /acteurs/comparaison: for each national list, the territory's ranks, its peers, and where it is behind. */
+export const showComparison: Screen = async (visit) => {
+  const { ctx, lang } = visit;
+  const w = inLang(comparisonWords, lang);
+  const [comparisons, chosen] = await Promise.all([readComparisons(ctx), chosenPeers(ctx)]);
+  const real = comparisons.find(({ list }) => !list.counts.invented);
+  return page(visit, {
+    title: w.title,
+    crumbs: [],
+    heading: { lead: w.lead },
+    actions: [real !== undefined && { path: `${comparisonPath}#choice`, label: w.choosePeers }],
+    body: (
+      <>
+        {comparisons.length === 0 && (await nothingYet(visit))}
+        {comparisons.map((one) => (
+          <List key={one.list.key} comparison={one} peers={peersOf(one, chosen)} lang={lang} />
+        ))}
+        {real && (
+          <section class="stack" aria-labelledby="choice">
+            <h2 id="choice">{w.choosePeers}</h2>
+            <peersForm.Form visit={visit} thing={{ comparison: real, chosen }} />
+          </section>
+        )}
+      </>
+    ),
+  });
+};
+
+async function nothingYet({ ctx, lang, href }: Visit): Promise<VNode> {
+  const w = inLang(comparisonWords, lang);
+  const [text, path, label] = (await perimeterCodes(ctx)).some(findTerritory)
+    ? [w.noList, '/acteurs/imports/nouveau', w.importList]
+    : [w.noPerimeter, '/territoire/perimetre/modifier', settingsWords.editPerimeter[lang]];
+  return <EmptyState title={w.none} text={text} action={{ href: href(path), label }} />;
+}
+
+interface ListProps {
+  readonly comparison: Comparison;
+  readonly peers: readonly Area[];
+  readonly lang: Lang;
+}
+
+function List(props: ListProps): VNode {
+  const { comparison, lang } = props;
+  const { list } = comparison;
+  const w = inLang(comparisonWords, lang);
+  const [caveat, behind] = [perimeterCaveat(comparison), behindLines(props)];
+  return (
+    <section class="stack" aria-labelledby={`list-${list.key}`}>
+      <h2 id={`list-${list.key}`}>{list.source.title}</h2>
+      {!list.isPublic && <Notice kind="info" text={w.isPrivate} />}
+      {caveat && <p>{caveat[lang]}</p>}
+      <div class="finding-cards">
+        {measuresOf(comparison).map((measure) => (
+          <MeasureCard key={measure.key} {...props} measure={measure} />
+        ))}
+      </div>
+      <h3>{w.behind}</h3>
+      {behind.length === 0 ? (
+        <p>{w.notBehind}</p>
+      ) : (
+        <ul>
+          {behind.map((line) => (
+            <li key={line}>{line}</li>
+          ))}
+        </ul>
+      )}
+      {list.counts.tags.length > 0 && <Sectors {...props} />}
+      <p class="finding-note">{noteText({ note: noteOf(comparison, null) }, lang)}</p>
+    </section>
+  );
+}
+
+function standingText(comparison: Comparison, measure: Measure, lang: Lang): string {
+  const { own, group, country } = comparison;
+  const w = inLang(comparisonWords, lang);
+  if (measure.of(own) === 0) return w.noRank;
+  const { rank, tied } = standingOf(own, group, measure.of);
+  const [size, among] = [numberText(group.length + 1), groupName(comparison)];
+  const scale = measure.isPerInhabitant
+    ? w.average(measure.text(measure.of(country))[lang])
+    : w.share(
+        shareText(measure.of(own) / measure.of(country))[lang],
+        shareText(own.population / country.population)[lang],
+      );
+  return `${w.rank(rankText(rank)[lang], tied > 0, size[lang], among[lang])} ${scale}`;
+}
+
+function MeasureCard({ comparison, peers, lang, measure }: ListProps & { measure: Measure }): VNode {
+  const { own, list } = comparison;
+  const areas = [own, ...peers];
+  const drawn = areas.filter((one) => !isTooFew(one, measure));
+  const caveat = sumCaveat(comparison, areas, measure);
+  return (
+    <div class="finding">
+      <h3 class="finding-sentence">{measure.name[lang]}</h3>
+      <p>{standingText(comparison, measure, lang)}</p>
+      <FindingDrawing picture={{ kind: 'bars', items: barsOf(comparison, drawn, measure) }} lang={lang} />
+      {caveat && <p class="finding-caveat">{caveat[lang]}</p>}
+      {list.isPublic && list.hiddenPeriods.includes(measure.period ?? '') && (
+        <p class="finding-caveat">{comparisonWords.hasHidden[lang]}</p>
+      )}
+    </div>
+  );
+}
+
+const leadersNamed = 3;
+
+/** The figures per inhabitant that the group's leaders, a peer or the country beat, then the sectors that are rare here. */
+function behindLines({ comparison, peers, lang }: ListProps): string[] {
+  const { own, group, country, list } = comparison;
+  const w = inLang(comparisonWords, lang);
+  const figures = measuresOf(comparison)
+    .filter((measure) => measure.isPerInhabitant && !isTooFew(own, measure))
+    .flatMap((measure) => {
+      const text = (area: Area): string => measure.text(measure.of(area))[lang];
+      const leaders = standingOf(own, group, measure.of).ahead.slice(0, leadersNamed);
+      const shown = [...new Set([...leaders, ...peers])].filter((one) => !isTooFew(one, measure));
+      const ahead = standingOf(own, shown, measure.of).ahead.map(
+        (one) => `${labelOf(one, comparison)[lang]} (${text(one)})`,
+      );
+      if (measure.of(country) > measure.of(own)) ahead.push(`${w.wholeList} (${text(country)})`);
+      return ahead.length === 0 ? [] : [w.behindPeers(measure.name[lang], text(own), ahead.join(', '))];
+    });
+  const sectors = rareTags(list.counts.tags, own.tally, country.tally).map(({ tag, count, total }) =>
+    w.behindCountry(
+      tagName(tag)[lang],
+      shareText(count / own.tally.companies)[lang],
+      shareText(total / country.tally.companies)[lang],
+    ),
+  );
+  return [...figures, ...sectors];
+}
+
+const sectorsShown = 8;
+
+function Sectors({ comparison, lang }: ListProps): VNode {
+  const { own, country, list } = comparison;
+  const w = inLang(comparisonWords, lang);
+  const special = new Set(specialitiesOf(list.counts.tags, own.tally, country.tally).map(({ at }) => at));
+  const rows = tagShares(list.counts.tags, own.tally, country.tally).filter(
+    ({ at, count }, position) => count > 0 && (position < sectorsShown || special.has(at)),
+  );
+  return (
+    <>
+      <h3>{w.sectors}</h3>
+      {special.size === 0 && <p>{w.noSpeciality}</p>}
+      <DataTable
+        caption={w.sectorsOf(listName(comparison)[lang])}
+        hideCaption
+        dense
+        rows={rows}
+        columns={[
+          {
+            head: w.sector,
+            cell: ({ tag, at }) => `${tagName(tag)[lang]}${special.has(at) ? ` (${w.speciality})` : ''}`,
+          },
+          { head: w.here, num: true, cell: ({ count }) => numberText(count)[lang] },
+          { head: w.inFrance, num: true, cell: ({ total }) => numberText(total)[lang] },
+          { head: w.shareHere, num: true, cell: ({ count }) => shareText(count / own.tally.companies)[lang] },
+          {
+            head: w.shareInFrance,
+            num: true,
+            cell: ({ total }) => shareText(total / country.tally.companies)[lang],
+          },
+        ]}
+      />
+    </>
+  );
+}

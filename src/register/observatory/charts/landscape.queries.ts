@@ -1,0 +1,119 @@
+import type { Said } from '#kit/base/i18n.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { facetNames } from '#register/actors/actors/subdomains.queries.ts';
+import type { ActorName } from '#register/actors/core/actor.rules.ts';
+import { isClosedOn } from '#register/actors/core/closure.rules.ts';
+import { keptByArguments } from '#register/actors/core/last-change.queries.ts';
+import { countIn, type ListedRow } from '#register/actors/core/listed.queries.ts';
+import type { Reader } from '#register/actors/core/territory.queries.ts';
+import { unknownValue } from '#register/actors/core/vocabulary.rules.ts';
+import type { FactsByType } from '#register/actors/figures/data/fact.rules.ts';
+import { facetLabel } from '#register/actors/model/facet-label.rules.ts';
+import type { ActorFilters } from '#register/actors/model/filters.rules.ts';
+import { isAmongSectors, isOwnSector } from '#register/actors/model/subdomain.rules.ts';
+import { figuresByRank, sortableFigures } from '#register/actors/search/figure-filters.queries.ts';
+import { passingRows } from '#register/actors/search/passing-rows.queries.ts';
+import { type Band, isSupport, landscapeBands } from './landscape.rules.ts';
+
+export interface LandscapeEntry extends ActorName {
+  readonly isLarge: boolean;
+  readonly isClosed: boolean;
+  /** Of a large one: its public figures. */
+  readonly facts: FactsByType | undefined;
+}
+
+export interface Landscape {
+  readonly total: number;
+  /** A box keeps only the rows that a drawing could name. */
+  readonly bands: readonly Band<LandscapeEntry>[];
+  /** Who is drawn larger. Until a territory has champions, it is the companies that raised the most. */
+  readonly large: 'champions' | 'funded' | null;
+}
+
+const entriesMax = 130;
+const fundedMax = 10;
+
+/** Champions first, then by public funds raised and headcount, then as they were. Closed organisations come last. */
+export async function leadingFirst(
+  ctx: Reader,
+  rows: readonly ListedRow[],
+  first: readonly string[],
+  day: string,
+): Promise<ListedRow[]> {
+  const { raised, headcount } = await sortableFigures(ctx);
+  const champions = new Set(first);
+  const keyed = rows.map((row) => ({
+    row,
+    group: isClosedOn(row.activeUntil, day) ? 2 : Number(!champions.has(row.slug)),
+    euros: raised.get(row.rank) ?? -1,
+    people: headcount.get(row.rank) ?? -1,
+  }));
+  return keyed
+    .sort((a, b) => a.group - b.group || b.euros - a.euros || b.people - a.people)
+    .map(({ row }) => row);
+}
+
+export async function championSlugs(ctx: Ctx): Promise<readonly string[]> {
+  return (await ctx.data.find((one) => one.findChampions)?.findChampions?.(ctx))?.slugs ?? [];
+}
+
+export async function readLandscape(ctx: Ctx, filters: ActorFilters): Promise<Landscape> {
+  return keptLandscape(ctx, filters, await championSlugs(ctx), civilDay(ctx.now()));
+}
+
+const keptLandscape = keptByArguments(
+  async (
+    ctx: Reader,
+    filters: ActorFilters,
+    champions: readonly string[],
+    day: string,
+  ): Promise<Landscape> => {
+    const rows = await leadingFirst(ctx, await passingRows(ctx, filters), champions, day);
+    const [names, facts, { raised }] = [
+      await facetNames(ctx),
+      await figuresByRank(ctx),
+      await sortableFigures(ctx),
+    ];
+    const funded = rows
+      .filter((row) => !isSupport(row.kind) && raised.get(row.rank) && !isClosedOn(row.activeUntil, day))
+      .slice(0, Math.min(fundedMax, Math.ceil(rows.length / 14)));
+    const large = new Set(champions.length > 0 ? champions : funded.map((row) => row.slug));
+    const entryOf = ({ slug, name, rank, activeUntil }: ListedRow): LandscapeEntry => {
+      const isClosed = isClosedOn(activeUntil, day);
+      const isLarge = large.has(slug) && !isClosed;
+      return { slug, name, isLarge, isClosed, facts: isLarge ? facts.get(rank) : undefined };
+    };
+    const sectorName = (code: string): Said | null =>
+      isOwnSector(code) ? names('domain', code) : facetLabel('domain', code);
+    const bands = landscapeBands(rows, filters, sectorName).map((band) => ({
+      ...band,
+      boxes: band.boxes.map((box) => ({ ...box, rows: box.rows.slice(0, entriesMax).map(entryOf) })),
+    }));
+    const hasLarge = bands.some((band) => band.boxes.some((box) => box.rows[0]?.isLarge));
+    return {
+      total: rows.length,
+      bands,
+      large: hasLarge ? (champions.length > 0 ? 'champions' : 'funded') : null,
+    };
+  },
+);
+
+/** For the CSV file, where an organisation counts in each of its sectors. `cells` is by layer and sector, with a space between. */
+export const landscapeCells = keptByArguments(async (ctx: Reader, filters: ActorFilters) => {
+  const [layers, domains, cells] = [
+    new Map<string, number>(),
+    new Map<string, number>(),
+    new Map<string, number>(),
+  ];
+  for (const row of await passingRows(ctx, filters)) {
+    const layer = row.layer ?? unknownValue;
+    countIn(layers, layer);
+    const sectors = [...row.domains, ...row.subdomains].filter((one) => isAmongSectors(one, filters.domain));
+    for (const domain of sectors.length > 0 ? sectors : [unknownValue]) {
+      countIn(domains, domain);
+      countIn(cells, `${layer} ${domain}`);
+    }
+  }
+  return { layers, domains, cells };
+});

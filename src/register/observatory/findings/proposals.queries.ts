@@ -1,0 +1,134 @@
+// Counts the findings of a territory. Only public organisations, links and figures are read from its directory.
+import { cached } from '#journal/public.ts';
+import type { Said } from '#kit/base/i18n.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { isExact } from '#register/actors/change/split.rules.ts';
+import { countIn, type ListedRow, listedRows } from '#register/actors/core/listed.queries.ts';
+import { cacheKey, type Reader, territoriesCached } from '#register/actors/core/territory.queries.ts';
+import { publicReader } from '#register/actors/core/visibility.queries.ts';
+import { domains } from '#register/actors/core/vocabulary.rules.ts';
+import { type DirectoryMeasure, measureTerritory } from '#register/actors/figures/measure.queries.ts';
+import { isActiveOn, isBasedHere } from '#register/actors/figures/measure.rules.ts';
+import { perimeterName } from '#register/actors/figures/territory-totals.rules.ts';
+import { localRows } from '#register/actors/places/local-rows.queries.ts';
+import { benchmarkFindings } from '../benchmark/queries.ts';
+import { readObservatory } from '../dashboards/observatory/queries.ts';
+import type { Observatory } from '../dashboards/observatory/rules.ts';
+import { type ChainCounts, chainFinding, stepKinds } from './chain.rules.ts';
+import { championsFinding } from './champions.rules.ts';
+import { cooperationFinding } from './cooperation.rules.ts';
+import type { Counted } from './directory.rules.ts';
+import { growthFinding, type JobsByYear } from './growth.rules.ts';
+import { type Finding, inBoth, strongestFirst } from './model/finding.rules.ts';
+
+const sectorsNamed = 3;
+const sectorNames: Readonly<Record<string, Said>> = domains;
+
+function mainSectors(rows: readonly ListedRow[]): Said | undefined {
+  const counts = new Map<string, number>();
+  for (const row of rows) for (const sector of row.domains) countIn(counts, sector);
+  const names = [...counts]
+    .sort(([a, many], [b, more]) => more - many || a.localeCompare(b))
+    .flatMap(([sector]) => sectorNames[sector] ?? [])
+    .slice(0, sectorsNamed);
+  return names.length === 0 ? undefined : inBoth((lang) => names.map((name) => name[lang]).join(' · '));
+}
+
+/** The chain alone, in Totem's words: it holds plain counts of the public directory. */
+export async function directoryChain(reader: Reader, day: string): Promise<Finding | null> {
+  const ctx = publicReader(reader);
+  const measured = await measureTerritory(ctx, day);
+  const counted = { day, perimeter: perimeterName(measured.perimeter) };
+  return chainFinding(await chainCounts(ctx, measured), counted)[0] ?? null;
+}
+
+async function chainCounts(ctx: Reader, { companies, day }: DirectoryMeasure): Promise<ChainCounts> {
+  const ids = new Set(companies.map((one) => one.organisation.id));
+  const layers = Map.groupBy(
+    (await listedRows(ctx)).filter((row) => ids.has(row.id)),
+    (row) => row.layer,
+  );
+  const others = (await localRows(ctx)).filter((row) =>
+    isActiveOn({ foundedOn: row.activeFrom, closedOn: row.activeUntil }, day),
+  );
+  const ofKinds = (kinds: readonly string[]): number =>
+    others.filter((row) => kinds.includes(row.kind)).length;
+  const inLayer = (layer: string): ListedRow[] => layers.get(layer) ?? [];
+  return {
+    companies: companies.length,
+    research: ofKinds(stepKinds.research),
+    support: ofKinds(stepKinds.support),
+    hardware: inLayer('hardware').length,
+    software: inLayer('software').length,
+    domain: inLayer('domain').length,
+    sectors: Object.fromEntries([...layers].map(([layer, rows]) => [layer, mainSectors(rows)])),
+  };
+}
+
+const noJobs: JobsByYear = new Map();
+
+/** A company is followed by its local jobs or by its whole headcount, never from one to the other. */
+function jobsByYear({ companies, day }: DirectoryMeasure): JobsByYear[] {
+  return companies.map(({ organisation: { localJobs, headcounts }, standing }) => {
+    const series = localJobs.length > 0 || standing !== 'whole' ? localJobs : headcounts;
+    if (series.length < 2) return noJobs;
+    const exact = series.filter((one) => isExact(one) && String(one.year) <= day);
+    return new Map(exact.map(({ year, value }) => [year, value]));
+  });
+}
+
+async function championsFindings(
+  ctx: Ctx,
+  { companies }: DirectoryMeasure,
+  { funding }: Observatory,
+  counted: Counted,
+): Promise<Finding[]> {
+  const selection = await ctx.data.find((one) => one.findChampions)?.findChampions?.(ctx);
+  const [title, slugs] = [selection?.title ?? null, new Set(selection?.slugs)];
+  const raised = new Map(
+    funding.companies.map(({ id, cents }) => [id, cents === null ? null : Number(cents)]),
+  );
+  const funds = companies
+    .filter(({ standing }) => isBasedHere(standing))
+    .map(({ organisation: { id, slug } }) => ({
+      isChampion: slugs.has(slug),
+      value: raised.get(id) ?? null,
+    }));
+  const jobs = companies.map(({ organisation, jobs: figure }) => ({
+    isChampion: slugs.has(organisation.slug),
+    value: figure && isExact(figure) ? figure.value : null,
+  }));
+  return [
+    ...championsFinding('funds', funds, title, counted),
+    ...championsFinding('jobs', jobs, title, counted),
+  ];
+}
+
+async function directoryFindings(ctx: Ctx): Promise<Finding[]> {
+  const day = civilDay(ctx.now());
+  const [measured, observatory] = await Promise.all([measureTerritory(ctx, day), readObservatory(ctx, day)]);
+  const counted = { day, perimeter: perimeterName(measured.perimeter) };
+  const { origins, withLargePartner, active } = observatory;
+  return [
+    ...(await championsFindings(ctx, measured, observatory, counted)),
+    ...chainFinding(await chainCounts(ctx, measured), counted),
+    ...growthFinding(jobsByYear(measured), counted),
+    ...cooperationFinding('research', origins.recherche.size, active, counted),
+    ...cooperationFinding('accelerator', origins.incubateurs.size, active, counted),
+    ...cooperationFinding('partner', withLargePartner, active, counted),
+  ];
+}
+
+const sources: readonly ((ctx: Ctx) => Promise<readonly Finding[]>)[] = [
+  directoryFindings,
+  benchmarkFindings,
+];
+
+/** For the team alone: all that the rules find today, in Totem's words, the strongest first. */
+export const proposedFindings: (ctx: Ctx) => Promise<Finding[]> = cached({
+  key: (ctx: Ctx & Reader) => cacheKey(ctx, civilDay(ctx.now()), ctx.places, ctx.areasOff),
+  limit: territoriesCached,
+  load: async (ctx: Ctx) =>
+    strongestFirst((await Promise.all(sources.map((source) => source(publicReader(ctx))))).flat()),
+});

@@ -1,0 +1,29 @@
+import { sql } from 'kysely';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { owned, type Reader } from '#register/actors/core/territory.queries.ts';
+import { checkKept, type KeptFinding, type KeptRow } from './kept.rules.ts';
+import type { Finding } from './model/finding.rules.ts';
+import { proposedFindings } from './proposals.queries.ts';
+
+async function keptRows(ctx: Reader): Promise<KeptRow[]> {
+  const { rows } = await sql<KeptRow>`select key, last_read as "lastRead", rewording
+    from register.kept_finding where ${owned(ctx)} order by position, key`.execute(ctx.db);
+  return rows;
+}
+
+/** For the team alone: all that it kept, each checked against today's data. */
+export async function checkedFindings(ctx: Ctx & Reader): Promise<KeptFinding[]> {
+  const rows = await keptRows(ctx);
+  const proposals = rows.length === 0 ? [] : await proposedFindings(ctx);
+  // The team's words are about its own perimeter. Counted in other places, such as a candidature's, a finding has Totem's.
+  return rows.map((row) => checkKept(ctx.places ? { ...row, rewording: null } : row, proposals));
+}
+
+/** What the public may see: kept, still supported and publishable, in the team's order and words. */
+export async function keptFindings(ctx: Ctx): Promise<Finding[]> {
+  return (await checkedFindings(ctx)).flatMap(({ finding, withdrawal }) => (!withdrawal && finding) || []);
+}
+
+export async function keptFinding(ctx: Ctx, key: string): Promise<Finding | null> {
+  return (await keptFindings(ctx)).find((one) => one.key === key) ?? null;
+}

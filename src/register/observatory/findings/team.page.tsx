@@ -1,0 +1,161 @@
+// /acteurs/constats: the team keeps, orders and rewords the findings that Totem proposes.
+import type { ComponentChildren, VNode } from 'preact';
+import { inLang } from '#kit/base/i18n.ts';
+import type { Button } from '#kit/forms/form-spec.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { EmptyState } from '#kit/ui/empty-state.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
+import { page } from '#kit/ui/page.tsx';
+import { comparisonPath } from '../benchmark/comparison.rules.ts';
+import { readComparisons } from '../benchmark/queries.ts';
+import { arrangeForm, keepForm, rewordForm, type TeamFindings } from './forms.page.ts';
+import { bestThree, type KeptFinding, pictureFilePath, publicFindingPath } from './kept.rules.ts';
+import { findingWords, withdrawalWords } from './messages.ts';
+import { FindingCard } from './model/card.component.tsx';
+import { type Finding, sentenceOf } from './model/finding.rules.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly all: TeamFindings;
+}
+
+function KeptCard({ visit, all, kept }: Props & { readonly kept: KeptFinding }): VNode {
+  const { lang, href } = visit;
+  const w = inLang(findingWords, lang);
+  const { key, finding, withdrawal, lastRead } = kept;
+  const about = finding ? sentenceOf(finding, lang) : lastRead[lang];
+  const form = { visit, thing: { ...all, key }, about };
+  const shown = all.kept.filter((one) => !one.withdrawal);
+  const moves = (['up', 'down'] as const)
+    .filter((way) => !withdrawal && kept !== shown.at(way === 'up' ? 0 : -1))
+    .map((way): Button => ({ label: w[way], icon: way, kind: 'secondary', name: 'way', value: way }));
+  const remove: Button = { label: w.remove, kind: 'secondary', name: 'way', value: 'remove' };
+  const tools = (
+    <div class="finding-tools">
+      {withdrawal && <Notice kind="warning" text={withdrawalWords[withdrawal][lang]} />}
+      {withdrawal === 'changed' && <rewordForm.Form {...form} />}
+      {!withdrawal && (
+        <>
+          <p class="row">
+            <a href={href(publicFindingPath(key))}>{w.publicPage}</a>
+            <a href={href(pictureFilePath(key))} download>
+              {w.picture}
+            </a>
+          </p>
+          <rewordForm.Form {...form} folded={w.reword} />
+        </>
+      )}
+      <arrangeForm.Form {...form} button={[...moves, remove]} />
+    </div>
+  );
+  return finding ? (
+    <FindingCard finding={finding} lang={lang}>
+      {tools}
+    </FindingCard>
+  ) : (
+    <div class="finding">
+      <h3 class="finding-sentence">{about}</h3>
+      {tools}
+    </div>
+  );
+}
+
+function ProposedCard({ visit, all, finding }: Props & { readonly finding: Finding }): VNode {
+  const { lang } = visit;
+  return (
+    <FindingCard finding={finding} lang={lang}>
+      <div class="finding-tools">
+        {finding.isPublishable ? (
+          <keepForm.Form
+            visit={visit}
+            thing={{ ...all, key: finding.key }}
+            about={sentenceOf(finding, lang)}
+          />
+        ) : (
+          <Notice kind="info" text={findingWords.teamOnly[lang]} />
+        )}
+      </div>
+    </FindingCard>
+  );
+}
+
+interface GroupProps {
+  readonly id: string;
+  readonly title: string;
+  readonly cards: readonly VNode[];
+  /** Above the cards. */
+  readonly children?: ComponentChildren;
+}
+
+function Group({ id, title, cards, children }: GroupProps): VNode | null {
+  if (cards.length === 0) return null;
+  return (
+    <section class="finding-group" aria-labelledby={id}>
+      <h2 id={id}>{title}</h2>
+      {children}
+      <ol class="finding-cards">
+        {cards.map((card) => (
+          <li key={card.key}>{card}</li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+/** Says why no speciality is proposed. */
+function NoSpeciality({ visit, hasList }: { readonly visit: Visit; readonly hasList: boolean }): VNode {
+  const w = inLang(findingWords, visit.lang);
+  const [text, path, label] = hasList
+    ? [w.noSpeciality, comparisonPath, w.counts]
+    : [w.noList, '/acteurs/imports/nouveau', w.importList];
+  return (
+    <Notice kind="info">
+      <p>
+        {text} <a href={visit.href(path)}>{label}</a>
+      </p>
+    </Notice>
+  );
+}
+
+export async function drawFindings(visit: Visit, all: TeamFindings): Promise<Response> {
+  const w = inLang(findingWords, visit.lang);
+  const { kept, proposals } = all;
+  const best = kept.length === 0 ? bestThree(proposals) : [];
+  const open = [...new Set([...best, ...proposals])].filter(
+    ({ key }) => !kept.some((one) => one.key === key),
+  );
+  const keptCards = (isWithdrawn: boolean): VNode[] =>
+    kept
+      .filter((one) => Boolean(one.withdrawal) === isWithdrawn)
+      .map((one) => <KeptCard key={one.key} visit={visit} all={all} kept={one} />);
+  const proposedCards = open.map((one) => (
+    <ProposedCard key={one.key} visit={visit} all={all} finding={one} />
+  ));
+  const hasList = (await readComparisons(visit.ctx)).length > 0;
+  return page(visit, {
+    title: w.title,
+    heading: { lead: w.lead },
+    actions: [{ path: '/territoire', label: w.territory }],
+    body: (
+      <>
+        {!proposals.some(({ kind }) => kind === 'speciality') && (
+          <NoSpeciality visit={visit} hasList={hasList} />
+        )}
+        {kept.length + proposals.length === 0 && <EmptyState title={w.none} text={w.noneText} />}
+        <Group id="retires" title={w.withdrawn} cards={keptCards(true)} />
+        <Group id="retenus" title={w.kept} cards={keptCards(false)}>
+          <p class="muted">{w.keptHint}</p>
+        </Group>
+        <Group id="proposes" title={w.proposed} cards={proposedCards}>
+          {best.length === 3 && (
+            <keepForm.Form
+              visit={visit}
+              thing={{ ...all, key: best.map((one) => one.key).join(' ') }}
+              button={w.keepBest}
+            />
+          )}
+        </Group>
+      </>
+    ),
+  });
+}
