@@ -129,8 +129,9 @@
 } else {
   brief(data.blocks.slice(0, brief-end))
   if data.contents != none {
-    block(breakable: false, above: 0.9cm, contents())
-    context if data.at("cover", default: false) and here().page() == 1 { pagebreak() }
+    block(breakable: false, above: 0.9cm, { contents(); [#metadata(none) <end-of-contents>] })
+    // `here()` would move with the break, and the page numbers would never settle.
+    context if data.at("cover", default: false) and query(<end-of-contents>).any(it => it.location().page() == 1) { pagebreak() }
   }
   show heading.where(level: 1): set text(size: 17pt) if not data.at("cover", default: false)
   // Short drawings that follow each other share a row.
