@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { publishEvent } from '../../test/harness/community-steps.ts';
 import { addFact, importFacts } from '../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList } from '../../test/harness/import-steps.ts';
-import { canReadPdf, pdfText } from '../../test/harness/pdf-text.ts';
+import { canReadPdf, pdfPages, pdfText } from '../../test/harness/pdf-text.ts';
 import { draftReport, publishReport, reportCard } from '../../test/harness/report-steps.ts';
 import type { SeenPage, Visitor } from '../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../test/harness/world.ts';
@@ -78,6 +78,11 @@ onPeople(
     assert.match(reportCard(report, 'Événements'), /cible : 4/);
     const pdf = await reader.download(`${report.path}/rapport.pdf`);
     if (canReadPdf()) assert.match(pdfText(pdf), /30 juin 2026.*La période en chiffres.*Ateliers.*Sommaire/s);
+    if (canReadPdf()) {
+      const [brief = '', second = ''] = pdfPages(pdf);
+      assert.match(brief, /Sommaire\s+Entreprises[\s.\u2060]+2\s/);
+      assert.match(second, /30 juin 2026\s+2\s*$/);
+    }
 
     const year = await draftReport(lead, 2026);
     assert.match(reportCard(year, 'Fonds levés'), /^Fonds levés 16 M€/);
@@ -106,4 +111,13 @@ onPeople('a period has one report, and a calendar year is the annual one', async
   const correction = await lead.send((await lead.get(`${paths[1]}/modifier`)).form(w.save), {});
   assert.equal(correction.path, paths[1]);
   assert.match(reportCard(correction, 'Fonds levés'), /^Fonds levés 9 M€/);
+});
+
+onPeople('a period’s report says that its year is not over, and dates the observatory', async (world) => {
+  const lead = await start(world);
+  await addFact(lead, 'delta', 'round', { date: '05/01/2027', value: '1000000' });
+  const draft = await draftPeriod(lead, '01/07/2026', '10/01/2027');
+  assert.match(reportCard(draft, 'Emplois'), /année 2027 en cours/);
+  draft.lacks('année 2027 entière');
+  assert.match(draft.text, /Qui a levé des fonds\s*\d+\s*au 10 janvier 2027/);
 });

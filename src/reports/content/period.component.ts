@@ -1,6 +1,7 @@
 // A report on another period than a year. What has a date is counted in the period; what has only a year is not split.
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { isPartlyWithin, isWithin, type Period } from '#kit/dates/period.ts';
 import { foundingDates, fundingOf, periodRounds, sourceName, sumShort } from '#register/public.ts';
 import { both, type Measure, noText } from '../core/rules.ts';
@@ -79,8 +80,12 @@ export async function periodMeasures(
     ...one,
     note: { ...one.note, definition: periodDefinitions[one.key] ?? one.note.definition },
   });
-  const yearly = both((lang) => w.wholeYear[lang](data.year));
+  const isYearOver = data.today > `${data.year}-12-31`;
+  const yearly = both((lang) => (isYearOver ? w.wholeYear : w.yearSoFar)[lang](data.year));
+  const onLastDay = both((lang) => measureWords.onDay[lang](formatPartialDate(data.until, lang)));
   const others = measures.flatMap((one): Measure[] => {
+    // The observatory is read for the report's last day.
+    if (one.key.startsWith('company-')) return [withBasis(one, onLastDay)];
     if (one.section === 'funding' && rounds.length > 0) return [];
     if (one.key === 'created' && dated[0]?.key === 'created') return [defined(dated[0])];
     const isDated = datedSections.includes(one.section) || datedKeys.includes(one.key);

@@ -31,6 +31,7 @@ export const periodDefinitions: Readonly<Record<string, Said>> = {
 
 export const periodWords = {
   wholeYear: { fr: (year: number) => `année ${year} entière`, en: (year: number) => `whole of ${year}` },
+  yearSoFar: { fr: (year: number) => `année ${year} en cours`, en: (year: number) => `${year} so far` },
   vague: {
     fr: (count: number) => `hors ${counted(count, 'fr', 'autre')} dont la date est trop imprécise`,
     en: (count: number) => `leaving out ${counted(count, 'en', 'other')} whose date is too vague`,
