@@ -84,5 +84,10 @@ onPeople(
       pdfText(await visitor.download('/territoire/presse.pdf')),
       /9 champions.*Zénith.*9\sM€.*Dune.*Houle/s,
     );
+
+    await importFacts(lead, 'Nom;Fonds levés 2026\nZénith;12000000\nAlba;2000000\n');
+    const { body } = await visitor.get(kit.link(fundingWords.csv));
+    assert.ok(body.includes(`Zénith,3000000,${fundingWords.restOfYear.fr},`), body);
+    assert.ok(body.includes('Alba,2000000,Total de l’année,'), body);
   },
 );

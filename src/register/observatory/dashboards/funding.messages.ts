@@ -36,6 +36,7 @@ export const fundingWords = {
     fr: (amount: string) => `Hors ${amount} dont seule l’année est connue.`,
     en: (amount: string) => `Leaving out ${amount} known only by the year.`,
   },
+  restOfYear: { fr: 'Reste du total de l’année', en: 'Rest of the year’s total' },
   allRounds: { fr: 'Toutes les levées', en: 'All the rounds' },
   firstRounds: {
     fr: (count: number) => `Les ${count} plus grandes levées`,

@@ -40,7 +40,10 @@ async function readRounds({ ctx, url }: Visit): Promise<YearRounds> {
 
 const sumOf = (rounds: readonly NamedRound[]): Cents => rounds.reduce((sum, one) => sum + one.cents, 0n);
 
-const stageOf = ({ fact }: NamedRound, lang: Lang): string => (fact.kind ? factKinds[fact.kind][lang] : '');
+function stageOf({ fact }: NamedRound, lang: Lang): string {
+  if (fact.stated && fact.stated.euroCents !== fact.euroCents) return fundingWords.restOfYear[lang];
+  return fact.kind ? factKinds[fact.kind][lang] : '';
+}
 
 function barOf(label: string, cents: Cents, lang: Lang): PdfBar {
   return { label, value: Number(cents), text: formatShortAmount(cents, lang) };
