@@ -25,6 +25,7 @@ import { dossierFrame } from '../../candidatures/navigation.component.tsx';
 import type { Candidature } from '../../candidatures/queries.ts';
 import { dossierNavWords, dossierWords } from '../../core/dossier.messages.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
+import { reasonMax } from '../answers/rules.ts';
 import { requestsAbout } from '../awaited-requests.component.tsx';
 import { citedIndicator, figureOf } from './actions.ts';
 import { type FigureChange, saveFigures } from './grid.actions.ts';
@@ -73,6 +74,7 @@ function readChosen(
   const fault = (cell: Cell, code: string): RowReading => refuse({ field: cellName(row, cell), code });
   if (chosen === 'none') {
     if (blankReason === '') return fault('reason', 'REASON_REQUIRED');
+    if (blankReason.length > reasonMax) return fault('reason', 'REASON_TOO_LONG');
     return ok(blankReason === saved?.blankReason ? null : { key, kind: 'chosen', choice: { blankReason } });
   }
   if (chosen.startsWith('count:')) {
@@ -129,13 +131,14 @@ async function readTyped(
   return ok({ key: row.indicator.key, kind: 'entered', cited: { indicator, figure } });
 }
 
-const { COUNT_CHANGED, DRAFT_CLOSED, FIGURE_NOT_OFFERED, REASON_REQUIRED } = dossierWords;
+const { COUNT_CHANGED, DRAFT_CLOSED, FIGURE_NOT_OFFERED, REASON_REQUIRED, REASON_TOO_LONG } = dossierWords;
 const refusals: Readonly<Record<string, Said>> = {
   ...privateFigureRefusals,
   COUNT_CHANGED,
   DRAFT_CLOSED,
   FIGURE_NOT_OFFERED,
   REASON_REQUIRED,
+  REASON_TOO_LONG,
 };
 
 const gridForm = fieldForm({

@@ -87,4 +87,8 @@ story('the grid keeps a colleague’s figure, and refuses a count that has chang
   assert.deepEqual(stale.refusals({ COUNT_CHANGED: dossierWords.COUNT_CHANGED }), {
     'figure-emplois': 'COUNT_CHANGED',
   });
+  const long = await second.post(action, { ...fields, 'reason-entreprises': 'x'.repeat(2001) });
+  assert.deepEqual(long.refusals({ REASON_TOO_LONG: dossierWords.REASON_TOO_LONG }), {
+    'reason-entreprises': 'REASON_TOO_LONG',
+  });
 });
