@@ -292,3 +292,20 @@ story('a renewal’s commitments and targets join its label’s follow-up once i
   const followed = (await publicCommitments(world.ctx, '2026-11-23')).get('essai');
   assert.deepEqual(followed.map((one) => one.standing).sort(), ['announced', 'partly_kept']);
 });
+
+story('a renewal does not open on the first page that the earlier dossier imported', async (world) => {
+  const texts = { title: 'Ancien constat', items: [], definition: '', perimeter: '', source: '' };
+  const overview = [{ id: 'old', kind: 'figures', day: '2023-01-01', fr: texts, en: texts }];
+  await sqlOn(
+    world,
+    `insert into label.dossier_asset (candidature_id, kind, id, content) values ($1, 'branding', 'branding', $2::text::jsonb)`,
+    [await backInPlay(world), JSON.stringify({ colour: '#123456', logo: null, overview })],
+  );
+  const { id, slug } = await ask(world);
+  const lead = await world.enter('mandate/essai-lead');
+  (await lead.get(`/candidatures/${slug}/dossier/lecture`)).lacks(texts.title);
+  const copied = await sqlOn(world, 'select content from label.dossier_asset where candidature_id = $1', [
+    id,
+  ]);
+  assert.deepEqual(copied, [{ content: { colour: '#123456', logo: null } }]);
+});

@@ -5,11 +5,19 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { CallContent } from '../model/call-content.rules.ts';
 import { pieceSlots } from '../model/completeness.rules.ts';
+import type { DossierAsset } from '../model/rich-answer.rules.ts';
 import type { CandidatureTables, LabelTables } from '../model/tables.ts';
 import { readDraft } from './draft.queries.ts';
 import { storeAssets } from './embeds/actions.ts';
 import { readAssets } from './embeds/queries.ts';
 import { findGovernance } from './governance/queries.ts';
+
+/** The first page that came with an import describes the earlier dossier, and nobody could change it. */
+function withoutFirstPage(asset: DossierAsset): DossierAsset {
+  if (asset.kind !== 'branding') return asset;
+  const { overview, ...content } = asset.content;
+  return { ...asset, content };
+}
 
 /**
  * Fills a new draft with what another one says and the new call still asks: answers, figures with their blanks, pieces, steering body.
@@ -38,7 +46,7 @@ export async function copyDraft(
     await db.insertInto('label.answer').values(answers).execute();
     await db.insertInto('label.answer_revision').values(answers).execute();
   }
-  await storeAssets(tx, to, await readAssets(held, from));
+  await storeAssets(tx, to, (await readAssets(held, from)).map(withoutFirstPage));
   const indicators = content.indicators.map((one) => one.key);
   const figures = draft.figures
     .filter((one) => indicators.includes(one.indicator))
