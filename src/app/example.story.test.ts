@@ -5,6 +5,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { loadLabelExample } from '#label/example/example.ts';
 import { loadPeopleExample } from '#people/example/example.ts';
 import { onEmpty } from '../../test/harness/world.ts';
+import { addPaymentOrder } from './example-year/waiting.example.ts';
 
 /** Fails just after the commit of its `count`th action. */
 function crashingAfter(ctx: Ctx, count: number): Ctx {
@@ -48,3 +49,7 @@ onEmpty(
     });
   },
 );
+
+onEmpty('a start goes on when an interrupted load left the funds without their awards', async ({ ctx }) => {
+  assert.equal(await addPaymentOrder(ctx), 0);
+});

@@ -6,6 +6,7 @@ import { startRehearsal } from '#council/rehearsal/start.actions.ts';
 import { openItem } from '#council/sittings/items.actions.ts';
 import { moveSitting } from '#council/sittings/sitting.actions.ts';
 import { callVote } from '#council/votes/call.actions.ts';
+import { applicationsById } from '#funding/applications/queries.ts';
 import { rehearseOrder, Stage } from '#funding/example/example.ts';
 import { tranchesNow } from '#funding/model/application-state.rules.ts';
 import { eventRows } from '#journal/public.ts';
@@ -37,10 +38,10 @@ export async function addWaitingWork(ctx: Ctx): Promise<number> {
 
 /** A payment for the operator to approve. The ledger has transactions of its own. Answers 0 when it was ordered before. */
 export async function addPaymentOrder(ctx: Ctx): Promise<number> {
-  const stage = new Stage(ctx);
-  const award = await stage.application(exampleId('application/week'));
-  if (!tranchesNow(award).some((one) => one.state === 'payable')) return 0;
-  await rehearseOrder(stage, award.id, 0);
+  const [award] = await applicationsById(ctx, [exampleId('application/week')]);
+  // An interrupted load of the funds may have stopped before this award.
+  if (!award || !tranchesNow(award).some((one) => one.state === 'payable')) return 0;
+  await rehearseOrder(new Stage(ctx), award.id, 0);
   return 1;
 }
 
