@@ -10,23 +10,15 @@ interface Picture {
   readonly height: number;
   /** Another page than the one on the screen. */
   readonly path?: string;
-  /** That other page is opened with the player's session, and not as a visitor. */
-  readonly isSignedIn?: boolean;
 }
 
 /** By the screen after which each is taken. */
 const pictures: Readonly<Record<string, readonly Picture[]>> = {
-  home: [{ file: 'home.jpg', height: 1000 }],
-  table: [
-    { file: 'table.png', height: 760 },
-    { file: 'editor.jpg', height: 860, path: '/en/territoire/pages/accueil', isSignedIn: true },
-  ],
+  table: [{ file: 'table.png', height: 760 }],
   'champions-done': [{ file: 'champions.jpg', height: 900 }],
   'vote-done': [{ file: 'vote.png', height: 1180 }],
   'payment-done': [{ file: 'fund.png', height: 880 }],
-  abroad: [{ file: 'thread.png', height: 1060, path: `/en${applicationPath}/fil`, isSignedIn: true }],
   'abroad-done': [
-    { file: 'programme.png', height: 1720, path: '/en/programme' },
     {
       file: 'delegation.jpg',
       height: 1300,
@@ -35,7 +27,7 @@ const pictures: Readonly<Record<string, readonly Picture[]>> = {
   ],
 };
 
-const dossierPages = [1, 3, 4, 5];
+const dossierPages = [1, 2, 4, 5];
 const sheet = { width: 480, height: 679, gap: 16 };
 
 /** Pages of the typeset dossier, side by side. Needs Poppler's `pdftoppm`. */
@@ -60,13 +52,13 @@ async function takeDossierPicture(current: Page, folder: string): Promise<void> 
 
 export async function takeReadmePicture(current: Page, screen: string, folder: string): Promise<void> {
   if (screen === 'dossier-done') await takeDossierPicture(current, folder);
-  for (const { file, height, path, isSignedIn } of pictures[screen] ?? []) {
+  for (const { file, height, path } of pictures[screen] ?? []) {
     const context = current.context();
-    const visitor = path && !isSignedIn ? await context.browser()?.newContext({ locale: 'en' }) : null;
+    const visitor = path ? await context.browser()?.newContext({ locale: 'en' }) : null;
     const page = await (visitor ?? context).newPage();
     await page.setViewportSize({ width: 1280, height });
     await page.goto(new URL(path ?? '', current.url()).href);
-    // The grid and the editor's preview are drawn after the page has loaded.
+    // The grid is drawn after the page has loaded.
     await page.waitForTimeout(2000);
     const image = sharp(await page.screenshot());
     const encoded = file.endsWith('.jpg')
