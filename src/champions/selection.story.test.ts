@@ -470,7 +470,7 @@ story(
       assert.ok(figure.text.includes(text), text);
     assert.ok(figure.root.querySelector(`main a[href="/champions/cohortes/${cohort?.slug}"]`));
 
-    const draft = await lead.get(`${await openDraft(lead, 'Essai', '38185')}/dossier`);
+    const draft = await lead.get(`${await openDraft(lead, 'Essai', '38185')}/dossier/chiffres`);
     const link = draft.root.querySelectorAll('main a[href*="/chiffres/"]').at(-1)?.getAttribute('href') ?? '';
     const others = (await lead.get(link)).root.querySelector('main a[href*="autres"]')?.getAttribute('href');
     const choice = await lead.get(others ?? '');
