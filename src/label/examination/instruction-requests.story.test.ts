@@ -41,9 +41,14 @@ story(
     const twice = await office.submit(refused, 'Envoyer la demande', { 'Message à l’équipe': 'Encore ?' });
     assert.equal(twice.root.querySelectorAll('article').length, 1, 'the same form sent twice asks once');
 
-    const question = (key: string) => lead.get(exchanges.replace('echanges', `questions/${key}`));
-    (await question('projet')).shows(awaitedWords.count.fr(1), 'Les axes ont changé depuis le vote');
-    (await question('masse-critique')).lacks(awaitedWords.count.fr(1));
+    const document = await lead.get(exchanges.replace('echanges', 'questions/projet'));
+    const questions = document.root.querySelectorAll('.dossier-question');
+    const concerned = questions.filter(({ text }) => text.includes(awaitedWords.count.fr(1)));
+    assert.deepEqual(
+      concerned.map((one) => one.getAttribute('data-address')?.match(/questions\/([\w-]+)/)?.[1]),
+      ['projet'],
+    );
+    assert.match(concerned[0].text, /Les axes ont changé depuis le vote/);
     const asked = await lead.get(exchanges);
     assert.match(
       asked.text,

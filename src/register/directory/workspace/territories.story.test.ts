@@ -70,7 +70,9 @@ story('two territories list the same company, and each shows only its own regist
         /^\/(acteurs|relations|vues$|territoire\/(per|tax|arc|reg)|donnees\/registre)/.test(path),
     )
     .map(({ path }) => path.replace(':slug', 'kalray-2'))
-    .filter((path) => !/:|separation|\.svg/.test(path));
+    .filter((path) => !/:|separation|\.svg|levees\./.test(path));
+  for (const file of ['pdf', 'csv'])
+    assert.equal((await lead.get(`${armor}/acteurs/tableau/levees.${file}`)).status, 404, 'it has no round');
   assert.ok(paths.length > 50);
   for (const path of [
     ...paths,
