@@ -147,6 +147,8 @@ const unmarked: readonly RegExp[] = [
   /\/(huis-clos (for|against|abstain)|demande (cost|asked|deMinimis))$/,
   // A mailing is proposed for now, and its day is read only for later.
   /\/courriel sendDay$/,
+  // A report is proposed for a year, and these days are read only for another period.
+  /\/rapports\/(nouveau|:year\/modifier) (from|to)$/,
   // A blank criterion is refused for its missing measure before its threshold is read. The first three are filled in.
   /\/(eligibilite criterion-([4-9]|1\d)|voies\/\S+ criterion-\d+)-value$/,
   // So is a goal.

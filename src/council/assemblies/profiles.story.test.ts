@@ -46,14 +46,11 @@ story('a commune grants a closed session that three members ask; an EPCI refuses
   const play = await rehearsal(world);
   await play.arrive(1, 70);
   await play.press('Ouvrir la séance');
-  const decide = (seats: string) =>
-    play.secretariat.post(`${play.base}/huis-clos`, {
-      by: 'members',
-      seats,
-      for: '60',
-      against: '10',
-      abstain: '0',
-    });
+  const decide = (...seats: string[]) =>
+    play.secretariat.post(`${play.base}/huis-clos`, [
+      ...Object.entries({ by: 'members', for: '60', against: '10', abstain: '0' }),
+      ...seats.map((seat) => ['seats', seat]),
+    ]);
   const four = await decide('3, 8, 12, 40');
   assert.equal(four.status, 422);
   assert.match(
@@ -72,7 +69,7 @@ story('a commune grants a closed session that three members ask; an EPCI refuses
     two.text,
     /par trois membres au moins.*L2121-18 CGCT : le huis clos est demandé par trois membres ou par le maire/,
   );
-  const three = await decide('3, 8, 12');
+  const three = await decide('3', '8', '12');
   assert.equal(three.status, 200, three.text.slice(0, 1500));
   assert.match(
     (await play.secretariat.get(`${play.base}/huis-clos`)).text,

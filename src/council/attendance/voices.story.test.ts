@@ -197,7 +197,7 @@ story(
     );
     const asks = async (seats: number[], wanted: string) => {
       const form = (await play.secretariat.get(`${play.base}/pouvoirs`)).form('Enregistrer ces demandes');
-      return play.secretariat.post(form.action, { ...form.fields, seats: seats.join(), wanted });
+      return play.secretariat.send(form, { seats: seats.map(String), wanted });
     };
     await asks(seatsFrom(30, 50), 'public');
     assert.match((await callIn(play, 'ordinary')).text, /Le scrutin public est demandé par un quart/);

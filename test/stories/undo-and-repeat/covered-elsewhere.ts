@@ -4,6 +4,17 @@ import type { Exemption } from './writers.ts';
 /** Each test takes an action back, or cancels or reopens a record. */
 export const undoneElsewhere: readonly Exemption[] = [
   [
+    'src/register/observatory/open-data/publication.story.test.ts',
+    'a withdrawn version keeps its hashes and serves no file, until it is restored',
+    '/donnees/registre/:number/retrait restored',
+  ],
+  [
+    'src/register/community/memberships/payments/payments.story.test.ts',
+    'each payment is listed, and can be added, corrected and removed',
+    '/territoire/adherents/:id undo',
+    '/territoire/adherents/:id/paiements/:payment restore',
+  ],
+  [
     'src/council/convocations/cancelling.story.test.ts',
     'cancelling takes a reason, tells every member, and is said wherever',
     '/conseil/seances/:slug/annulation',
