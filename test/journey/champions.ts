@@ -94,7 +94,7 @@ export async function askForChampions(bruno: User): Promise<void> {
 /** Anna cites the cohort's count in her draft. */
 export async function citeCohort(journey: Cast): Promise<void> {
   const anna = await journey.user('Anna');
-  await anna.follow('Mon espace', 'Compléter le dossier de candidature', 'Champions');
+  await anna.follow('Mon espace', 'Compléter le dossier de candidature', 'Champions', 'Champions');
   await anna.submit('Enregistrer', { 'Chiffre présenté': '2 entreprises' });
 }
 
