@@ -26,7 +26,7 @@ const edits: readonly Edit[] = [
   {
     name: 'a component',
     save: (dev, mark) =>
-      dev.save('src/kit/ui/page.tsx', (text) => text.replace('<a class="skip', `$& ${mark}`)),
+      dev.save('src/kit/ui/page.tsx', (text) => text.replaceAll('<a class="skip', `$& ${mark}`)),
     shown: (mark) => `document.querySelector('.${mark}') !== null`,
   },
   {
@@ -76,7 +76,11 @@ async function timeEdit(dev: DevCheckout, page: Page, edit: Edit, mark: string):
   const began = performance.now();
   edit.save(dev, mark);
   await reloaded;
-  const seconds = (performance.now() - began) / 1000;
-  if (!(await page.evaluate(edit.shown(mark)))) throw new Error(`The page does not show ${edit.name}.`);
-  return seconds;
+  // A waiting page may come first.
+  const deadline = began + 60_000;
+  while (!(await page.evaluate(edit.shown(mark)).catch(() => false))) {
+    if (performance.now() > deadline) throw new Error(`The page does not show ${edit.name}.`);
+    await sleep(50);
+  }
+  return (performance.now() - began) / 1000;
 }
