@@ -5,12 +5,14 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
+import { actionWords } from '#app/example-story/messages.ts';
 import { launchChromium } from '../test/browser/chromium.ts';
 import {
   fillStoryForm,
   openNextAction,
   openStoryTable,
   seeResult,
+  seeSequel,
   storyButtons,
 } from '../test/browser/example-story-steps.ts';
 import { startApp } from '../test/browser/start-app.ts';
@@ -74,6 +76,8 @@ async function play(who: Walker, home: string): Promise<Screen[]> {
       await (fill ? fill(who) : openNextAction(who, key));
       await seeResult(who, key);
     });
+    const { sequel } = actionWords[key];
+    if (sequel) await reach(sequel.open, () => seeSequel(who, key));
   }
   return screens;
 }

@@ -1,4 +1,5 @@
 // The example's story as a visitor plays it, in either language.
+import { actionWords } from '#app/example-story/messages.ts';
 import { type ActionKey, tablePath } from '#app/example-story/rules.ts';
 import type { Walker } from './walk.ts';
 
@@ -17,18 +18,18 @@ async function submit(
 
 /** The team's own forms. Any other action is one click. */
 export const fillStoryForm: Readonly<Partial<Record<ActionKey, (who: Walker) => Promise<void>>>> = {
-  champions: (who) => submit(who, 'result'),
+  finding: (who) => press(who, '[aria-labelledby=proposes] button'),
   async dossier(who) {
     await who.fills({ text: 'Camille Roux, qui a fondé deux entreprises.' });
     await press(who, 'button[value=next]');
   },
   filing: (who) => submit(who, 'attests', { attests: true }),
-  abroad: (who) => submit(who, 'actor-nivosphere-fictive', { 'actor-nivosphere-fictive': true }),
+  abroad: (who) => submit(who, 'actor-ardoisia-fictive', { 'actor-ardoisia-fictive': true }),
 };
 
 /** The buttons, in order. That of `score` also takes the decision. */
 export const storyButtons = [
-  'champions',
+  'finding',
   'dossier',
   'support',
   'vote',
@@ -39,7 +40,7 @@ export const storyButtons = [
 ] as const satisfies readonly ActionKey[];
 
 export async function openStoryTable({ page }: Walker): Promise<void> {
-  await page.locator('[data-story-next=champions] button').click();
+  await page.locator('[data-story-next=finding] button').click();
   await page.waitForURL((url) => url.pathname.endsWith(tablePath));
   await page.locator('.story-bar').waitFor();
 }
@@ -53,7 +54,14 @@ export async function openNextAction({ page }: Walker, key: ActionKey): Promise<
 /** Waits for the page on which the action ends, and presses the button that leads there if there is one. */
 export async function seeResult({ page }: Walker, key: ActionKey): Promise<void> {
   await page.locator(`.story-bar [data-story-done=${key === 'score' ? 'decision' : key}]`).waitFor();
-  const toResult = page.locator('.story-bar form:not([data-story-next], [data-story-end]) button');
+  const toResult = page.locator('.story-bar form:not([data-story-next]):has([name=step]) button');
   if ((await toResult.count()) > 0) await toResult.click();
-  await page.locator('.story-bar :is([data-story-next], [data-story-end])').waitFor();
+  await page.locator('.story-bar form:is([data-story-next], :not(:has([name=step])))').waitFor();
+}
+
+/** Goes on to the page that follows the result, if the action has one. */
+export async function seeSequel({ page }: Walker, key: ActionKey): Promise<void> {
+  if (!actionWords[key].sequel) return;
+  await page.locator('.story-bar button').click();
+  await page.locator('.story-bar [data-story-next]').waitFor();
 }

@@ -16,6 +16,7 @@ import {
   openNextAction,
   openStoryTable,
   seeResult,
+  seeSequel,
   storyButtons,
 } from './example-story-steps.ts';
 import { startWorld } from './start-world.ts';
@@ -299,6 +300,7 @@ test('the story is played from the home page on a phone: in order, out of order 
     await seeResult(who, key);
     const bar = await page.locator('.story-bar').boundingBox();
     assert.ok(bar && bar.height < 844 / 5, `the bar after ${key} is ${bar?.height} px high`);
+    await seeSequel(who, key);
     const last = await lastEntry(world);
     assert.equal((await post(key === 'score' ? 'decision' : key)).status(), 303);
     assert.deepEqual(await lastEntry(world), last, `${key} a second time`);

@@ -181,13 +181,13 @@ async function tickAndSubmit(user: User, field: string): Promise<void> {
 }
 
 const storyForms: Readonly<Record<string, (user: User) => Promise<void>>> = {
-  'form champions': (user) => submit(user, 'result'),
+  'form finding': (user) => user.clicks('[aria-labelledby=proposes] button'),
   async 'form dossier'(user) {
     await user.types('#f-text-editor', 'Camille Roux.');
     await user.clicks('main button[value=next]');
   },
   'form filing': (user) => tickAndSubmit(user, 'attests'),
-  'form abroad': (user) => tickAndSubmit(user, 'actor-nivosphere-fictive'),
+  'form abroad': (user) => tickAndSubmit(user, 'actor-ardoisia-fictive'),
 };
 
 async function followStory(user: User): Promise<void> {

@@ -4,7 +4,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { confirmationOf } from '#kit/http/just-saved.ts';
 import type { Route } from '#kit/http/route.ts';
 import type { SiteFrame, Visit } from '#kit/http/visit.ts';
-import { ActionButton, EndLinks } from './controls.component.tsx';
+import { ActionButton, EndLinks, PageButton } from './controls.component.tsx';
 import { actionWords, steps, storyWords } from './messages.ts';
 import { hasStory, isStoryBegun, readProgress } from './progress.queries.ts';
 import {
@@ -14,10 +14,10 @@ import {
   mandateOf,
   nextAction,
   type Progress,
-  rankingResultPath,
   type StoryAction,
   storyPath,
   tablePath,
+  teamPaths,
   threadPath,
 } from './rules.ts';
 
@@ -89,23 +89,27 @@ function Bar({ visit, progress }: Props): VNode {
   // The team's form leads to a working page, and the step ends on the page that readers get.
   const isAfterOwnForm = isAfterForm && last?.player === 'territory-lead' && isLead(visit);
   const isAtResult = path === result?.path && (result.reader !== undefined || !isAfterOwnForm);
-  const shown = last && result && (isAtResult || isAfterOwnForm) ? last : null;
+  const sequel = last && result ? actionWords[last.key].sequel : undefined;
+  const isAtSequel = sequel && path === teamPaths.get(sequel.open);
+  const shown = last && result && (isAtResult || isAtSequel || isAfterOwnForm) ? last : null;
   const step = (shown ?? next)?.step ?? steps.length;
   const elsewhere =
     path === tablePath && step === 1 ? w.table : next ? steps[step - 1]?.summary[lang] : w.finished;
   const words = shown && actionWords[shown.key];
+  const said = isAtResult ? words?.outcome(result?.numbers ?? []) : isAtSequel ? sequel.text : words?.saved;
   return (
     <aside class="story-bar" aria-label={w.bar} data-after-form={isAfterForm || undefined}>
       <p data-story-done={shown?.key} data-announced={shown ? '' : undefined}>
-        <a href={visit.href(storyPath)}>{w.step(step)}</a>{' '}
-        {words ? (isAtResult ? words.outcome(result?.numbers ?? []) : words.saved)?.[lang] : elsewhere}{' '}
+        <a href={visit.href(storyPath)}>{w.step(step)}</a> {said?.[lang] ?? elsewhere}{' '}
         {isAtResult && words?.link && (
           <a href={visit.href(words.link.path)} data-turbo="false">
             {words.link[lang]}
           </a>
         )}
       </p>
-      {shown && !isAtResult ? (
+      {isAtResult && sequel ? (
+        <PageButton visit={visit} {...sequel} />
+      ) : shown && !isAtResult && !isAtSequel ? (
         <ActionButton visit={visit} action={shown} isDone />
       ) : next ? (
         <ActionButton visit={visit} action={next} />
@@ -122,8 +126,7 @@ function FormBar({ visit, progress, action }: Props & { readonly action: StoryAc
     <aside class="story-bar" aria-label={w.bar} data-story-form={action.key}>
       <p data-announced>
         <a href={visit.href(storyPath)}>{w.step(action.step)}</a>{' '}
-        <strong>{actionWords[action.key].instruction?.[visit.lang]}</strong>{' '}
-        {action.key === 'champions' && <a href={visit.href(rankingResultPath)}>{w.ranking}</a>}
+        <strong>{actionWords[action.key].instruction?.[visit.lang]}</strong>
       </p>
       <a href={`#${progress.states[action.key].anchor}`} data-turbo="false" data-story-jump>
         {w.toForm}

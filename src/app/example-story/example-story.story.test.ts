@@ -60,6 +60,16 @@ async function play(who: Visitor, step: ActionKey, field: string, answers: Answe
   return (await submit(who, page, field, answers)).withStatus(200);
 }
 
+function keepFinding(who: Visitor, { root, path }: SeenPage): Promise<SeenPage> {
+  const fields = root.querySelector('[aria-labelledby=proposes] form')?.querySelectorAll('input') ?? [];
+  const values = fields.map((one) => [one.getAttribute('name'), one.getAttribute('value')]);
+  return who.post(path, Object.fromEntries(values));
+}
+
+function textsOf({ root }: SeenPage, selector: string): string[] {
+  return root.querySelectorAll(selector).map((one) => one.text);
+}
+
 /** Presses the button of the story's bar or page. */
 function press(who: Visitor, { root, text }: SeenPage): Promise<SeenPage> {
   const forms = root.querySelectorAll('.story-bar form, main [data-story-next]');
@@ -144,11 +154,11 @@ async function rejectElsewhere(world: World, who: Visitor): Promise<void> {
 }
 
 async function playToTheLabel(world: World, who: Visitor): Promise<void> {
-  await play(who, 'champions', 'result');
+  await keepFinding(who, await who.post(storyPath, { step: 'finding' }));
   await who.post(`/en${storyPath}`, { step: 'dossier' });
   const { answers } = await readDossierContent();
   for (const [question, said] of Object.entries(answers))
-    assert.ok((await findAnswer(world.ctx, applicationId, question))?.text.startsWith(said.en), question);
+    assert.ok((await findAnswer(world.ctx, applicationId, question))?.text === said.en, question);
   assert.ok((await who.get(`${applicationPath}/dossier/lecture`)).root.querySelector('.answer-text img'));
   const lead = await world.enter('mandate/territory-lead');
   await submit(lead, await lead.get(`${applicationPath}/dossier/questions/directeur`), 'text', {
@@ -200,36 +210,48 @@ async function assertEnding(world: World, who: Visitor): Promise<void> {
   const resolution = await adoptedResolution(world.ctx);
   const act = await who.get(`/conseil/deliberations/${resolution?.slug}`);
   act.shows(resultWords.names.fr);
-  const texts = (selector: string): string[] => act.root.querySelectorAll(selector).map((one) => one.text);
-  assert.deepEqual(texts('.commitment-head .badge'), [threadWords.voted.fr, threadWords.voted.fr]);
-  assert.equal(texts('.commitment-amount small').length, 1);
+  assert.deepEqual(textsOf(act, '.commitment-head .badge'), [threadWords.voted.fr, threadWords.voted.fr]);
+  assert.equal(textsOf(act, '.commitment-amount small').length, 1);
 }
 
 story('the story starts in the table, and one button leads from each result to the next', async (world) => {
   await loadExampleYear(world.ctx);
   const before = await realRecords(world);
   const who = world.visitor();
+  const opening = await who.get('/territoire');
+  for (const part of ['.case-figures li', '.finding-cards .finding'])
+    assert.equal(textsOf(opening, part).length, 3);
   const table = await press(who, await who.get(storyPath));
   assert.equal(table.path, tablePath);
-  const published = await submit(who, await press(who, table), 'result');
-  const champions = assertShows(await press(who, published), 'champions', '/champions');
-  const question = await press(who, champions);
+  const kept = await keepFinding(who, await press(who, table));
+  const site = assertShows(await press(who, kept), 'finding', '/territoire');
+  assert.equal(textsOf(site, '.finding-cards .finding').length, 3);
+  const question = await press(who, assertShows(await press(who, site), 'finding', '/acteurs/paysage'));
   await submit(who, question, 'text', { text: 'Camille Roux' });
   // After an automatic save, the button has nothing left to write.
   const answered = await submit(who, await who.get(question.path), 'text');
   const dossier = assertShows(await press(who, answered), 'dossier', `${applicationPath}/dossier/lecture`);
   assert.ok(dossier.root.querySelector('.story-bar a[href$="/dossier.pdf"]'));
   const supporters = assertShows(await press(who, dossier), 'support', applicationPath).shows('Nivosphère');
-  const vote = assertShows(await press(who, supporters), 'vote', '/conseil/deliberations/');
+  const talk = assertShows(
+    await press(who, supporters),
+    'support',
+    `${applicationPath}/dossier/presentation`,
+  );
+  const vote = assertShows(await press(who, talk), 'vote', '/conseil/deliberations/');
   const filed = await submit(who, await press(who, vote), 'attests', { attests: 'yes' });
   const label = assertShows(await press(who, filed), 'decision', applicationPath);
   assert.ok(label.root.querySelector('[data-labelled]') && !supporters.root.querySelector('[data-labelled]'));
   const fund = assertShows(await press(who, label), 'payment', fundPath);
   const award = fund.root.querySelector('.story-bar a[href^="/financements/"]')?.getAttribute('href');
   assert.match((await who.get(award ?? assert.fail())).withStatus(200).text, /12\s000/);
-  const box = 'actor-nivosphere-fictive';
+  const box = 'actor-ardoisia-fictive';
   const added = await submit(who, await press(who, fund), box, { [box]: 'yes' });
-  const thread = await press(who, assertShows(await press(who, added), 'abroad', '/international/'));
+  const delegation = assertShows(await press(who, added), 'abroad', '/international/');
+  const champions = ['Ardoisia', 'Câblelune', 'Cryptorelle', 'Lumivane', 'Sonaclair', 'Voltalpage'];
+  for (const page of [dossier, delegation]) page.shows(...champions);
+  assert.equal(textsOf(delegation, '.delegate').length, champions.length);
+  const thread = await press(who, delegation);
   assert.ok(thread.root.querySelector('figure [data-kind=figure] a'), 'the team sees the cited figures');
   assert.equal((await press(who, thread)).withStatus(200).path, '/acteurs/imports/nouveau');
 
@@ -260,7 +282,7 @@ story('the story is played through the ordinary actions, and changes no real rec
   await who.post(storyPath, { step: 'payment' });
   assert.deepEqual(await lastEntry(world), prepared);
   await play(who, 'payment', 'bankReference', { bankReference: 'TOKYO-1' });
-  const box = 'actor-nivosphere-fictive';
+  const box = 'actor-ardoisia-fictive';
   const added = await play(who, 'abroad', box, { [box]: 'yes' });
   assert.ok((await press(who, added)).root.querySelector('[data-story-end]'));
 
@@ -295,7 +317,7 @@ story('the story is played through the ordinary actions, and changes no real rec
 story('the story goes on after the expert stands aside', async (world) => {
   await loadExampleYear(world.ctx);
   const who = world.visitor();
-  await play(who, 'champions', 'result');
+  await keepFinding(who, await who.post(storyPath, { step: 'finding' }));
   await play(who, 'dossier', 'text', { text: 'Camille Roux' });
   const preview = await play(who, 'support', 'capacity', { name: 'Alex', capacity: 'PDG', step: 'preview' });
   await submit(who, preview, 'step', { step: 'sign' });
@@ -329,7 +351,7 @@ onPeople('outside demo mode, neither route exists', async (world) => {
   const last = await lastEntry(world);
   const closed = new Visitor(createApp({ ...world.parts, demo: false }));
   const forwarded = { 'x-forwarded-for': '203.0.113.7' };
-  const body = new URLSearchParams({ step: 'champions' });
+  const body = new URLSearchParams({ step: 'finding' });
   for (const path of [storyPath, `/en${storyPath}`])
     for (const init of [{}, { method: 'POST', body }]) {
       assert.equal((await closed.raw(path, init)).status, 404);
@@ -342,7 +364,7 @@ story('a withdrawn application ends the story', async (world) => {
   await record(world.ctx, { event: 'example.loaded', subject: storySubject }, async () => ok(null));
   await moveTo(world, 'abandoned');
   const last = await lastEntry(world);
-  const page = await world.visitor().post(storyPath, { step: 'champions' });
+  const page = await world.visitor().post(storyPath, { step: 'finding' });
   assert.equal(page.shows(storyWords.stopped).root.querySelector('[data-story-next]'), null);
   assert.deepEqual(await lastEntry(world), last);
 });
@@ -351,6 +373,6 @@ story('an example that was loaded without the story offers none, and no button c
   const last = await lastEntry(world);
   const who = world.visitor();
   for (const path of ['/', '/entrer-comme']) assert.doesNotMatch((await who.get(path)).body, /data-story/);
-  (await who.post(storyPath, { step: 'champions' })).shows(storyWords.absent);
+  (await who.post(storyPath, { step: 'finding' })).shows(storyWords.absent);
   assert.deepEqual(await lastEntry(world), last);
 });

@@ -18,8 +18,8 @@ export const storyWords = {
   toForm: { fr: 'Aller au formulaire', en: 'Go to the form' },
   toTable: { fr: 'Ouvrir le tableau des entreprises', en: 'Open the table of companies' },
   table: {
-    fr: 'Voici le tableau de votre équipe : les entreprises du territoire, à trier, filtrer et corriger sur place.',
-    en: 'This is your team’s table: the territory’s companies, to sort, filter and correct in place.',
+    fr: 'Voici le tableau de votre équipe : les entreprises du territoire, tirées de vos listes. Totem y cherche vos arguments.',
+    en: 'This is your team’s table: the territory’s companies, taken from your lists. Totem looks for your arguments in it.',
   },
   startAgain: { fr: 'Recommencer', en: 'Start again' },
   tooEarly: {
@@ -35,7 +35,6 @@ export const storyWords = {
     fr: 'L’équipe, son bâtiment et les engagements',
     en: 'The team, its building and the commitments',
   },
-  ranking: { fr: 'Voir le classement', en: 'See the ranking' },
   ownFile: { fr: 'Importer votre propre tableur', en: 'Import your own spreadsheet' },
   otherRoles: { fr: 'Essayer les autres rôles', en: 'Try the other roles' },
   stopped: {
@@ -57,24 +56,24 @@ export const storyWords = {
 
 export const steps: readonly { readonly title: Said; readonly summary: Said }[] = [
   {
-    title: { fr: 'Les champions', en: 'The champions' },
+    title: { fr: 'Pourquoi Grenoble', en: 'Why Grenoble' },
     summary: {
-      fr: 'Partez du tableau des entreprises, et publiez les cinq qui croissent le plus vite sur votre site.',
-      en: 'Start from the table of companies, and publish the five that grow fastest on your site.',
+      fr: 'Partez du tableau des entreprises, retenez un des constats que Totem en tire, puis voyez votre site et le paysage des entreprises.',
+      en: 'Start from the table of companies, keep one of the findings that Totem draws from it, then see your site and the landscape of companies.',
     },
   },
   {
     title: { fr: 'Le dossier', en: 'The application' },
     summary: {
-      fr: 'Répondez à la question qui reste, puis lisez le dossier mis en page.',
-      en: 'Answer the one question left, then read the typeset application.',
+      fr: 'Répondez à la question qui reste, puis lisez la première page du dossier.',
+      en: 'Answer the one question left, then read the application’s first page.',
     },
   },
   {
-    title: { fr: 'Les soutiens et le vote', en: 'The supporters and the vote' },
+    title: { fr: 'La présentation et le vote', en: 'The talk and the vote' },
     summary: {
-      fr: 'D’un clic, recevez une lettre de soutien déjà signée. D’un autre, voyez le vote du conseil de la métropole.',
-      en: 'One click brings a letter of support, already signed. Another shows the metropolitan council’s vote.',
+      fr: 'Recevez une lettre de soutien, voyez les diapositives tirées du dossier, puis le vote du conseil de la métropole.',
+      en: 'Get a letter of support, see the slides drawn from the application, then the metropolitan council’s vote.',
     },
   },
   {
@@ -108,21 +107,31 @@ interface ActionWords {
   readonly see: Said;
   /** What the result's page shows. */
   readonly outcome: (numbers: readonly number[]) => Said;
+  /** One of `teamPaths`, shown after the result: its button, and what it shows. */
+  readonly sequel?: { readonly open: string; readonly label: Said; readonly text: Said };
 }
 
 export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
-  champions: {
-    button: { fr: 'Choisir les champions', en: 'Choose the champions' },
+  finding: {
+    button: { fr: 'Voir les constats', en: 'See the findings' },
     instruction: {
-      fr: 'Ces cinq entreprises ont la plus forte croissance : vérifiez leurs noms, puis publiez.',
-      en: 'These five companies grow fastest: check their names, then publish.',
+      fr: 'Un constat est un argument tiré de vos données. Trois sont retenus : plus bas, sous « Proposés », retenez-en un autre.',
+      en: 'A finding is an argument drawn from your data. Three are kept: further down, under “Proposed”, keep another.',
     },
-    saved: { fr: 'Le palmarès est publié : voyez-le sur le site.', en: 'Published: now see it on the site.' },
-    see: { fr: 'Voir les champions sur le site', en: 'See the champions on the site' },
-    outcome: ([count]) => ({
-      fr: `Voici vos ${count} champions sur votre site public ; ils entrent aussi dans le dossier.`,
-      en: `These are your ${count} champions on your public site; they also join the application.`,
+    saved: { fr: 'Ce constat est maintenant public.', en: 'That finding is now public.' },
+    see: { fr: 'Voir les constats sur le site', en: 'See the findings on the site' },
+    outcome: () => ({
+      fr: 'Voici pourquoi Grenoble mérite le label : ses laboratoires font naître des entreprises, ses champions grandissent, et toute la chaîne est là, de la puce à l’usage.',
+      en: 'This is why Grenoble deserves the label: its laboratories create companies, its champions grow, and it has the whole chain, from the chip to its uses.',
     }),
+    sequel: {
+      open: 'landscape',
+      label: { fr: 'Voir le paysage', en: 'See the landscape' },
+      text: {
+        fr: 'Voici cette chaîne, entreprise par entreprise. Vos champions, ceux qui la mènent, sont encadrés.',
+        en: 'This is that chain, company by company. Your champions, the leading ones, have a frame.',
+      },
+    },
   },
   dossier: {
     button: { fr: 'Finir le dossier', en: 'Finish the application' },
@@ -141,8 +150,8 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
     },
     see: { fr: 'Lire le dossier', en: 'Read the application' },
     outcome: () => ({
-      fr: 'Voici votre dossier, avec ses chiffres, sa carte et vos champions.',
-      en: 'This is your application, with its figures, its map and your champions.',
+      fr: 'Voici la première page de votre dossier : le projet, trois constats et vos champions.',
+      en: 'This is your application’s first page: the project, three findings and your champions.',
     }),
   },
   support: {
@@ -152,6 +161,14 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
       fr: `Voici la page publique de votre candidature : avec Nivosphère, elle a ${count} lettres de soutien.`,
       en: `This is your application’s public page: with Nivosphère, it has ${count} letters of support.`,
     }),
+    sequel: {
+      open: 'talk',
+      label: { fr: 'Voir la présentation', en: 'See the talk' },
+      text: {
+        fr: 'Voici votre présentation au conseil, tirée des constats et du dossier. Elle se télécharge pour PowerPoint.',
+        en: 'This is your talk to the council, in French, drawn from the findings and the application. It downloads for PowerPoint.',
+      },
+    },
   },
   vote: {
     button: { fr: 'Faire voter le conseil', en: 'Have the council vote' },
@@ -205,14 +222,14 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
   abroad: {
     button: { fr: 'Emmener les champions à Tokyo', en: 'Take the champions to Tokyo' },
     instruction: {
-      fr: 'Cochez tout champion qui manque encore à la délégation, puis ajoutez-le.',
-      en: 'Tick any champion that is not in the delegation yet, then add it.',
+      fr: 'Cochez le champion qui manque encore à la délégation, puis ajoutez-le.',
+      en: 'Tick the champion that is not in the delegation yet, then add it.',
     },
     saved: { fr: 'La délégation est au complet : voyez sa page.', en: 'All are going: see the delegation.' },
     see: { fr: 'Voir la délégation', en: 'See the delegation' },
     outcome: ([count]) => ({
-      fr: `Voici votre délégation à Tokyo, avec ses ${count} entreprises : le parcours est terminé.`,
-      en: `This is your delegation to Tokyo, with its ${count} companies: the story is complete.`,
+      fr: `Voici vos ${count} champions en route pour Tokyo : le parcours est terminé.`,
+      en: `These are your ${count} champions, on their way to Tokyo: the story is complete.`,
     }),
   },
 };

@@ -13,20 +13,20 @@ import { readProgress } from './progress.queries.ts';
 import {
   type ActionKey,
   actions,
-  endPaths,
   mandateOf,
   nextAction,
   type Player,
   type StoryAction,
   storyPath,
   tablePath,
+  teamPaths,
 } from './rules.ts';
 import { storyPage } from './steps.page.tsx';
-import { orderAnswers, prepareRanking, requestLetter, signAsSupporter } from './team.example.ts';
+import { beginStory, requestLetter, signAsSupporter, translateAnswers } from './team.example.ts';
 
 const preparations: Readonly<Record<ActionKey, Preparation | null>> = {
-  champions: prepareRanking,
-  dossier: orderAnswers,
+  finding: null,
+  dossier: translateAnswers,
   support: requestLetter,
   vote: openVote,
   filing: finishVote,
@@ -50,7 +50,7 @@ const completions: Readonly<
 /**
  * POST /parcours: prepares the action named by `step`, enters its role and opens its form. One that is done opens its result.
  * `open=table` opens the table instead. `open=result` finishes another role's form, and shows a public result signed out.
- * `open=thread` and `open=import` need no step, and open that page as the team.
+ * The keys of `teamPaths` need no step, and open that page as the team.
  */
 export const postStory: Screen = async (visit) => {
   if (!visit.site.demo) throw new Stop('NOT_FOUND');
@@ -58,8 +58,8 @@ export const postStory: Screen = async (visit) => {
   const [asked, opens] = [form.text('step'), form.text('open')];
   const action = actions.find(({ key }) => key === asked);
   const progress = await readProgress(visit.ctx);
-  const endPath = endPaths.get(opens);
-  if (progress && endPath) return openAs(visit, 'territory-lead', endPath);
+  const teamPath = teamPaths.get(opens);
+  if (progress && teamPath) return openAs(visit, 'territory-lead', teamPath);
   if (!action || !progress) return redirect(visit, storyPath);
   const { outcome } = progress.states[action.key];
   const next = nextAction(progress);
@@ -80,6 +80,7 @@ export const postStory: Screen = async (visit) => {
 };
 
 async function play(visit: Visit, action: StoryAction, opens: string): Promise<Response> {
+  await beginStory(visit);
   const ownPath = await preparations[action.key]?.(visit);
   const progress = await readProgress(visit.ctx);
   const path = ownPath ?? progress?.states[action.key].formPath;

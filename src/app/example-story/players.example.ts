@@ -51,15 +51,13 @@ export function freshKey({ ctx }: Pick<Visit, 'ctx'>): string {
 
 /** The shape of `example/story.json`. */
 interface Content {
-  readonly ranking: Said;
-  readonly track: Said;
   readonly review: readonly { criterion: string; score: number | null; reason: Said }[];
   readonly reasons: readonly (Omit<CriterionReason, 'text'> & { text: Said })[];
   readonly grant: Readonly<Record<string, string | Said>>;
 }
 
 /** A review, a decision and a grant store one text, so they are written in the visitor's language. */
-interface ContentInLang extends Pick<Content, 'ranking' | 'track'> {
+interface ContentInLang {
   readonly review: readonly { criterion: string; score: number | null; reason: string }[];
   readonly reasons: readonly CriterionReason[];
   /** Sent to each of its forms. */
@@ -68,9 +66,8 @@ interface ContentInLang extends Pick<Content, 'ranking' | 'track'> {
 
 export async function readStoryContent(lang: Lang): Promise<ContentInLang> {
   const file = new URL('../../../example/story.json', import.meta.url);
-  const { review, reasons, grant, ...titles }: Content = JSON.parse(await readFile(file, 'utf8'));
+  const { review, reasons, grant }: Content = JSON.parse(await readFile(file, 'utf8'));
   return {
-    ...titles,
     review: review.map((line) => ({ ...line, reason: line.reason[lang] })),
     reasons: reasons.map((one) => ({ ...one, text: one.text[lang] })),
     grant: Object.fromEntries(

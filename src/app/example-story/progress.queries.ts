@@ -1,6 +1,5 @@
 // Progress is read from the records and never stored, so an action counts wherever it was done.
 import { sql } from 'kysely';
-import { publicationPath } from '#champions/core/paths.rules.ts';
 import { findCohort, listCohorts } from '#champions/public.ts';
 import { type CitedDeliberation, citedDeliberations } from '#council/public.ts';
 import { readOrders } from '#funding/applications/orders.queries.ts';
@@ -21,6 +20,7 @@ import { missionPath } from '#outreach/core/access.rules.ts';
 import { delegationOf } from '#outreach/core/model.rules.ts';
 import { findMission } from '#outreach/missions/queries.ts';
 import { storySubject } from '#people/public.ts';
+import { findingsPath } from '#register/observatory/findings/kept.rules.ts';
 import {
   type ActionState,
   applicationId,
@@ -31,13 +31,11 @@ import {
   grantId,
   juryMeeting,
   type Progress,
-  rankingId,
   scoreScale,
   tradeShowSlug,
 } from './rules.ts';
 
-type Cohort = Awaited<ReturnType<typeof findCohort>>;
-
+const territoryId = exampleId('organisation/digital-grenoble');
 /** As many as `example/announcement.json` has. */
 const firstSupporters = 6;
 const labelled: readonly CandidatureState[] = ['labelled_trial', 'in_audit', 'confirmed'];
@@ -59,12 +57,12 @@ export const hasStory: (ctx: Ctx) => Promise<boolean> = cached({
 });
 
 const cachedBeginning: (ctx: Ctx) => Promise<boolean> = cached({
-  dependsOn: ['champions'],
-  load: async (ctx: Ctx) => (await hasRanking(ctx)) || (await newCohort(ctx)) !== null,
+  dependsOn: ['register/kept_finding'],
+  load: async (ctx: Ctx) => (await findingChoices(ctx)).length > 0,
 });
 
 const cachedProgress: (ctx: Ctx) => Promise<Progress> = cached({
-  dependsOn: ['champions', 'label', 'council', 'funding', 'outreach'],
+  dependsOn: ['register/kept_finding', 'champions', 'label', 'council', 'funding', 'outreach'],
   load: loadProgress,
 });
 
@@ -80,16 +78,16 @@ export function isStoryBegun(ctx: Ctx): Promise<boolean> {
 
 async function loadProgress(ctx: Ctx): Promise<Progress> {
   const { state } = present(await findCandidature(ctx, applicationSlug), 'the story has its application');
-  const cohort = await newCohort(ctx);
+  const hasKept = (await findingChoices(ctx)).includes('territory_finding.kept');
   const filed = (await listDeposits(ctx, applicationId)).length;
   const beforeFiling = (one: ActionState): ActionState =>
     one.outcome === null && filed > 0 ? { ...one, outcome: 'skipped' } : one;
   const states: Progress['states'] = {
-    champions: {
-      outcome: cohort && { numbers: [cohort.members.length], path: '/champions' },
-      formPath: publicationPath({ id: rankingId }),
-      anchor: 'f-titleFr',
-    },
+    finding: beforeFiling({
+      outcome: hasKept ? { numbers: [], path: '/territoire' } : null,
+      formPath: findingsPath,
+      anchor: 'proposes',
+    }),
     dossier: beforeFiling(await dossierState(ctx)),
     support: beforeFiling(await supportState(ctx)),
     vote: beforeFiling(await voteState(ctx)),
@@ -104,25 +102,17 @@ async function loadProgress(ctx: Ctx): Promise<Progress> {
     score: await scoreState(ctx, examined.includes(state)),
     decision: await decisionState(ctx, labelled.includes(state)),
     payment: await paymentState(ctx),
-    abroad: await abroadState(ctx, cohort),
+    abroad: await abroadState(ctx),
   };
   return { states, isStopped: stopped.includes(state) };
 }
 
-async function hasRanking({ db }: Ctx): Promise<boolean> {
-  const { rows } = await sql`select from champions.rule_set where id = ${rankingId}`.execute(db);
-  return rows.length > 0;
-}
-
-/** The territory's latest cohort, apart from the one that the example was loaded with. */
-async function newCohort({ db }: Ctx): Promise<Cohort> {
-  const latest = (await listCohorts({ db })).find(
-    ({ owner, ruleSetId, callPath }) =>
-      owner.id === exampleId('organisation/digital-grenoble') &&
-      ruleSetId !== exampleId('champions/rules') &&
-      !callPath,
-  );
-  return latest ? findCohort({ db }, latest.slug) : null;
+/** The events of the findings that a person kept or removed. The example's own have no author, or were reworded. */
+async function findingChoices({ db }: Ctx): Promise<string[]> {
+  const { rows } = await sql<{ event: string }>`select event from journal.entry
+    where subject = ${`register/kept_finding/${territoryId}`} and mandate_id is not null
+      and event in ('territory_finding.kept', 'territory_finding.removed')`.execute(db);
+  return rows.map(({ event }) => event);
 }
 
 async function dossierState(ctx: Ctx): Promise<ActionState> {
@@ -247,10 +237,13 @@ async function paymentState(ctx: Ctx): Promise<ActionState> {
   };
 }
 
-async function abroadState(ctx: Ctx, cohort: Cohort): Promise<ActionState> {
-  if (!cohort) return { outcome: null, formPath: null };
+async function abroadState(ctx: Ctx): Promise<ActionState> {
+  const latest = (await listCohorts(ctx)).find(
+    ({ owner, callPath }) => owner.id === territoryId && !callPath,
+  );
+  const cohort = latest && (await findCohort(ctx, latest.slug));
   const mission = await findMission(ctx, tradeShowSlug);
-  if (!mission) return { outcome: 'skipped', formPath: null };
+  if (!cohort || !mission) return { outcome: 'skipped', formPath: null };
   const going = delegationOf(mission).map(({ slug }) => slug);
   const path = missionPath(mission);
   const missing = cohort.members.find(({ slug }) => !going.includes(slug));

@@ -1,5 +1,4 @@
 // The example's story: one application, taken through six steps and nine actions.
-import { ruleSetPath } from '#champions/core/paths.rules.ts';
 import { exampleId } from '#kit/base/ids.ts';
 
 export const storyPath = '/parcours';
@@ -10,13 +9,14 @@ export const applicationId = exampleId(`candidature/${applicationSlug}`);
 export const applicationSubject = `label/candidature/${applicationId}`;
 export const applicationPath = `/candidatures/${applicationSlug}`;
 export const threadPath = `${applicationPath}/fil`;
-/** What the finished story opens as the team, by the value of `open`. */
-export const endPaths: ReadonlyMap<string, string> = new Map([
+/** What the story opens as the team, by the value of `open`. */
+export const teamPaths: ReadonlyMap<string, string> = new Map([
+  ['landscape', '/acteurs/paysage'],
+  ['talk', `${applicationPath}/dossier/presentation`],
   ['thread', threadPath],
   ['import', '/acteurs/imports/nouveau'],
 ]);
-export const rankingId = exampleId('champions/story');
-export const rankingResultPath = ruleSetPath({ id: rankingId });
+export const weakestFinding = 'cooperation-accelerator';
 export const grantId = exampleId('application/story');
 export const buildingSlug = 'halle-des-cimes-fictive';
 export const tradeShowSlug = 'salon-deeptech-de-tokyo-fictif';
@@ -40,7 +40,7 @@ export type Player =
 
 /** In order. A supporter has no account. */
 export const actions = [
-  { key: 'champions', step: 1, player: 'territory-lead' },
+  { key: 'finding', step: 1, player: 'territory-lead' },
   { key: 'dossier', step: 2, player: 'territory-lead' },
   { key: 'support', step: 3, player: null },
   { key: 'vote', step: 3, player: 'council-member-7' },

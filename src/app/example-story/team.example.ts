@@ -1,16 +1,11 @@
-// What the territory's team prepares: a ranking, a request for a letter, and what follows the label.
-import { createRuleSet, saveTrack } from '#champions/rule-sets/actions.ts';
-import { findRuleSet } from '#champions/rule-sets/queries.ts';
-import type { TrackContent } from '#champions/rule-sets/rule-set.rules.ts';
+// What the territory's team prepares: its findings, its answers, a request for a letter, and what follows the label.
 import { commitmentsOf } from '#evidence/public.ts';
-import { exampleId } from '#kit/base/ids.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { submitted } from '#kit/fields/submitted.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { findCandidature } from '#label/candidatures/queries.ts';
 import { saveAnswer } from '#label/dossier/answers/actions.ts';
 import { findAnswer } from '#label/dossier/draft.queries.ts';
-import { bothLanguages, readDossierContent } from '#label/example/dossier.example.ts';
+import { readDossierContent } from '#label/example/dossier.example.ts';
 import { publishEngagements } from '#label/follow-up/actions.ts';
 import { saveMission } from '#label/follow-up/mission/actions.ts';
 import { readLocalTeam } from '#label/follow-up/mission/queries.ts';
@@ -18,55 +13,38 @@ import { inviteLetter, remindLetter } from '#label/letters/invitation.actions.ts
 import { readModel } from '#label/letters/model/queries.ts';
 import { teamLetters } from '#label/letters/requests/queries.ts';
 import { signLetter } from '#label/letters/signing.actions.ts';
-import { findOrganisation } from '#people/public.ts';
+import { findScopeBySlug } from '#people/public.ts';
+import { removeFinding } from '#register/observatory/findings/actions.ts';
 import { leaderTitle } from './messages.ts';
-import { accepted, actingAs, freshKey, readStoryContent, required } from './players.example.ts';
+import { accepted, actingAs, freshKey, required } from './players.example.ts';
+import { isStoryBegun } from './progress.queries.ts';
 import {
   applicationId,
   applicationSlug,
   applicationSubject,
   buildingSlug,
-  rankingId,
   suggestedLeader,
   supporterName,
+  weakestFinding,
 } from './rules.ts';
 
-/** By growth, which only fictitious companies have: a ranking by funds raised would name a real one. */
-export async function prepareRanking(visit: Visit): Promise<null> {
+/** Makes room on the territory's page for the finding that the visitor keeps. */
+export async function beginStory(visit: Visit): Promise<void> {
+  if (await isStoryBegun(visit.ctx)) return;
   const { ctx } = await actingAs(visit, 'territory-lead');
-  const organisation = required(await findOrganisation(ctx, 'digital-grenoble'), 'NOT_FOUND');
-  const owner = { ...organisation, kind: 'territory' } as const;
-  const content = await readStoryContent(visit.lang);
-  // The year of the example's company figures, which may have been loaded long ago.
-  const { asOf, year } = required(
-    await findRuleSet(ctx, owner, exampleId('champions/rules')),
-    'NOT_FOUND',
-  ).content;
-  const heading = submitted({ title: content.ranking, asOf, year }, freshKey(visit));
-  const ranking =
-    (await findRuleSet(ctx, owner, rankingId)) ??
-    (await accepted(createRuleSet(ctx, { owner, edition: null, id: rankingId }, heading)));
-  if (ranking.content.tracks.length > 0) return null;
-  const track: TrackContent = {
-    title: content.track,
-    criteria: [{ fact: 'growth:3', op: '>=', thresholds: [{ value: '25', source: '' }] }],
-    ranking: { by: 'growth:3', places: 5 },
-  };
-  await accepted(saveTrack(ctx, ranking, null, submitted({ track, position: null }, freshKey(visit))));
-  return null;
+  const territory = required(await findScopeBySlug(ctx, 'territory', 'digital-grenoble'), 'NOT_FOUND');
+  await accepted(removeFinding({ ...ctx, territory }, weakestFinding, freshKey(visit)));
 }
 
-/** Puts the visitor's language first in each answer whose two paragraphs are still the example's. */
-export async function orderAnswers(visit: Visit): Promise<null> {
+/** Writes in the visitor's language each answer that is still the example's. */
+export async function translateAnswers(visit: Visit): Promise<null> {
   const { ctx, viewer } = await actingAs(visit, 'territory-lead');
   const { answers } = await readDossierContent();
   for (const [question, said] of Object.entries(answers)) {
     const saved = await findAnswer(ctx, applicationId, question);
-    const otherFirst = bothLanguages(said, visit.lang === 'fr' ? 'en' : 'fr');
-    if (!saved?.text.includes(otherFirst)) continue;
-    const text = saved.text.replace(otherFirst, bothLanguages(said, visit.lang));
+    if (saved?.text !== said[visit.lang === 'fr' ? 'en' : 'fr']) continue;
     const { blankReason, readiness, version } = saved;
-    const answer = { question, text, syntax: 2, blankReason, readiness, version } as const;
+    const answer = { question, text: said[visit.lang], syntax: 2, blankReason, readiness, version } as const;
     await accepted(saveAnswer(ctx, viewer, { slug: applicationSlug, ...answer }));
   }
   return null;

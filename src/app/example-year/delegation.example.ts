@@ -19,12 +19,11 @@ const stands = {
   'cablelune-fictive': 'F11',
   'cryptorelle-fictive': 'F12',
   'lumivane-fictive': 'F14',
-  'robotisere-fictive': 'F15',
   'sonaclair-fictive': 'F17',
   'voltalpage-fictive': 'F18',
 };
 
-/** The territory takes six fictitious companies to a show in two months. */
+/** The territory takes five of its six champions to a show in two months. The story adds the last one. */
 export async function addDelegation({ ctx, lead, today }: Year): Promise<number> {
   const team = present(lead.acting, 'the lead has a mandate');
   const plan = {

@@ -86,7 +86,7 @@ async function assertTeamsYear(world: World): Promise<void> {
     'Soirée robotique (fictive)',
   );
   const company = await world.enter('mandate/company-manager');
-  (await company.get('/mon-entreprise')).shows('Annual survey 2026 (fictive)');
+  (await company.get('/mon-entreprise')).shows('Enquête annuelle 2026 (fictive)');
 }
 
 async function assertTasksOpen(world: World): Promise<void> {
@@ -108,7 +108,7 @@ async function assertPublicPages(world: World): Promise<void> {
   (await visitor.get('/acteurs?need=investors')).lacks('Cryptorelle (fictive)');
   (await visitor.get('/acteurs?q=deep+tech')).shows('8 organisations', 'Lumivane (fictive)');
   const show = await visitor.follow(await visitor.get('/en'), 'Tokyo Deep Tech Show (fictitious)');
-  assert.equal(show.root.querySelectorAll('.delegate').length, 6);
+  assert.equal(show.root.querySelectorAll('.delegate').length, 5);
   assert.ok(
     show.root.querySelector('.delegate .need-tags') && show.root.querySelector('.delegation-hero img'),
   );

@@ -9,6 +9,7 @@ import { waitingWorkSubject } from '#people/core/demo.rules.ts';
 import { findScopeBySlug } from '#people/public.ts';
 import { loadBenchmarkExample } from '#register/directory/example/benchmark.example.ts';
 import { companiesById } from '#register/public.ts';
+import { addPerimeter, prepareGrowthFinding } from './case.example.ts';
 import { addCompanies, addNeeds, addNotes, addTags } from './companies.example.ts';
 import { readContent, type YearContent } from './content.ts';
 import { addDelegation, addPressContact } from './delegation.example.ts';
@@ -30,6 +31,7 @@ function writing(add: (year: Year) => Promise<number>): PreparePart {
 
 /** In order. */
 const parts: Readonly<Record<string, PreparePart>> = {
+  perimeter: writing(addPerimeter),
   companies: writing(async (year) => (await addCompanies(year)) + (await addTags(year))),
   members: writing(addMembers),
   events: writing(addEvents),
@@ -38,6 +40,7 @@ const parts: Readonly<Record<string, PreparePart>> = {
   introductions: writing(addIntroductions),
   needs: writing(addNeeds),
   notes: writing(addNotes),
+  findings: prepareGrowthFinding,
   report: prepareReport,
   delegation: writing(addDelegation),
   press: writing(addPressContact),

@@ -326,13 +326,11 @@ async function listStartups(
 }
 
 const projectTexts: Fields = {
-  description:
-    'Douze jeunes entreprises préparent ensemble leurs premières ventes à l’étranger. / Twelve young companies prepare their first sales abroad together.',
-  answer0:
-    'Chacune a un mentor et des rendez-vous avec des clients. / Each has a mentor and meetings with customers.',
-  answer1: 'L’équipe a déjà mené trois éditions. / The team has already run three editions.',
-  reasons: 'Le projet remplit les critères de l’appel. / The project meets the call’s criteria.',
-  said: 'Le projet a commencé à la date prévue. / The project began on schedule.',
+  description: 'Douze jeunes entreprises préparent ensemble leurs premières ventes à l’étranger.',
+  answer0: 'Chacune a un mentor et des rendez-vous avec des clients.',
+  answer1: 'L’équipe a déjà mené trois éditions.',
+  reasons: 'Le projet remplit les critères de l’appel.',
+  said: 'Le projet a commencé à la date prévue.',
 };
 
 /** Takes a project as far as it says, within 25 days. Answers the id of its application. */

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import type { Figure } from '#evidence/public.ts';
 import { addCorrection } from '#evidence/writes.ts';
 import { record } from '#journal/record.ts';
-import type { Lang, Said } from '#kit/base/i18n.ts';
+import type { Said } from '#kit/base/i18n.ts';
 import { exampleId, sha256 } from '#kit/base/ids.ts';
 import { assert, ok, present, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -39,8 +39,8 @@ interface Content {
   readonly areas: readonly string[];
   readonly cover: Shipped<Cover>;
   readonly images: readonly Shipped<AnswerImage>[];
-  /** By question: its text, then its tables, pictures and blocks. */
-  readonly answers: Readonly<Record<string, Said & { readonly shows: readonly string[] }>>;
+  /** By question. An answer stores one text: the French one, until the story is played in English. */
+  readonly answers: Readonly<Record<string, Said>>;
   /** By indicator: what the directory counts for it, or an invented number. */
   readonly figures: Readonly<Record<string, 'companies' | 'jobs' | number>>;
   readonly perimeter: Said;
@@ -60,7 +60,7 @@ interface Draft {
 
 const folder = new URL('../../../example/', import.meta.url);
 const once = 'example/year/dossier';
-const reason = 'Repris de 2014 / Borrowed from 2014';
+const reason = 'Repris de 2014';
 
 /** The shipped pictures have their final size. */
 async function storeFile(ctx: Ctx, name: string): Promise<string> {
@@ -71,11 +71,6 @@ async function storeFile(ctx: Ctx, name: string): Promise<string> {
 
 export async function readDossierContent(): Promise<Content> {
   return JSON.parse(await readFile(new URL('dossier.json', folder), 'utf8'));
-}
-
-/** An answer stores one text, so the other language follows in italics. */
-export function bothLanguages(said: Said, first: Lang): string {
-  return `${said[first]}\n\n*${said[first === 'fr' ? 'en' : 'fr']}*`;
 }
 
 /** Leaves only the question `directeur` and the council's resolution to add. Answers how many answers it wrote. */
@@ -115,9 +110,8 @@ async function writeAnswers({ ctx, lead, candidature, content }: Draft): Promise
   const assets: DossierAsset[] = [];
   for (const { file, ...image } of content.images)
     assets.push({ kind: 'image', content: { ...image, sha256: await storeFile(ctx, file) } });
-  for (const [question, { shows, ...said }] of Object.entries(content.answers)) {
+  for (const [question, { fr: text }] of Object.entries(content.answers)) {
     const before = await findAnswer(ctx, candidature.id, question);
-    const text = [bothLanguages(said, 'fr'), ...shows].join('\n\n');
     const done = await saveAnswer(ctx, lead, {
       slug: candidature.slug,
       question,

@@ -25,7 +25,6 @@ import { fileRehearsal } from '../rehearsal/actions.ts';
 import { waveWords } from '../rehearsal/messages.ts';
 import { invitationsOf } from '../scoring/expertise.queries.ts';
 import { examplePerson } from './candidature.example.ts';
-import { bothLanguages } from './dossier.example.ts';
 import {
   addMaterial,
   championsBlockId,
@@ -42,12 +41,12 @@ interface Content extends SharedMaterial {
     readonly slug: string;
     readonly about: Said;
     readonly awaits: 'office' | 'expert' | 'authority';
-    readonly firstAnswer: Said;
+    readonly firstAnswer: string;
   })[];
-  readonly otherAnswers: readonly Said[];
+  readonly otherAnswers: readonly string[];
   readonly assignment: Said;
-  readonly opinion: Omit<OutsideOpinion, 'held_on' | 'synthesis'> & { readonly synthesis: Said };
-  readonly reasons: readonly (Omit<CriterionReason, 'text'> & { readonly text: Said })[];
+  readonly opinion: Omit<OutsideOpinion, 'held_on'>;
+  readonly reasons: readonly CriterionReason[];
 }
 
 interface Application {
@@ -67,9 +66,6 @@ export async function addWaitingApplications(ctx: Ctx): Promise<number> {
   const office = await examplePerson(ctx, 'programme-office');
   for (const own of content.applications) {
     const { slug, name, about, awaits } = own;
-    const [first, ...others] = [own.firstAnswer, ...content.otherAnswers].map((one) =>
-      bothLanguages(one, 'fr'),
-    );
     const title = { fr: waveWords.title.fr(name), en: waveWords.title.en(name) };
     const file = {
       ...content,
@@ -80,7 +76,7 @@ export async function addWaitingApplications(ctx: Ctx): Promise<number> {
       lead: `Porteur de ${name} (fictif)`,
       grantedBy: exampleId('mandate/programme-office'),
       about,
-      answers: [`${first}\n\n![](block:${championsBlockId})`, ...others],
+      answers: [`${own.firstAnswer}\n\n![](block:${championsBlockId})`, ...content.otherAnswers],
       syntax: 2,
       complete: (tx: Tx, at: Date, lead: Viewer, candidature: Candidature) =>
         addMaterial({ tx, at, lead, candidature, material: { ...content, ...own } }),
@@ -132,16 +128,14 @@ async function assignToExpert({ ctx, office, content, slug }: Application): Prom
 
 async function prepareDecision({ ctx, office, content, slug, title }: Application): Promise<void> {
   const { id } = present(await findCandidature(ctx, slug), 'the application was filed');
-  const synthesis = twoParagraphs(content.opinion.synthesis);
-  const opinion = { ...content.opinion, synthesis, held_on: civilDay(ctx.now()) };
+  const opinion = { ...content.opinion, held_on: civilDay(ctx.now()) };
   await record(ctx, { event: 'advice.given', subject: `label/candidature/${id}` }, async (tx) =>
     ok(await storeOutsideAdvice(tx, ctx.now(), office, id, opinion)),
   );
-  const reasons = content.reasons.map((one) => ({ ...one, text: twoParagraphs(one.text) }));
   const text = {
     outcome: 'labelled',
     considerations: '',
-    reasons,
+    reasons: content.reasons,
     recommendations: [],
     until: null,
   } as const;
@@ -152,10 +146,6 @@ async function prepareDecision({ ctx, office, content, slug, title }: Applicatio
   const issueAct = (): Promise<never> =>
     Promise.reject(new Error('The authority signs last, not the office'));
   check(await signDecision(ctx, office, approval, issueAct));
-}
-
-function twoParagraphs({ fr, en }: Said): string {
-  return `${fr}\n\n${en}`;
 }
 
 function check(done: Result<unknown, unknown>): void {

@@ -38,7 +38,11 @@ onPeople(
 
     await importCompanies(lead);
     const counted = await visitor.get('/territoire');
-    assert.deepEqual(textsOf(counted, '.case-figures li'), ['12 entreprises1']);
+    assert.deepEqual(textsOf(counted, '.case-figures li'), [
+      '12 entreprises1',
+      '449 509 habitants2',
+      '49 communes2',
+    ]);
     assert.deepEqual(textsOf(counted, '.finding li'), [
       ...['Santé 7', 'Énergie 5'],
       ...['2010–2014 2', '2015–2019 5', '2020–2024 5'],

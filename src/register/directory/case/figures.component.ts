@@ -67,10 +67,9 @@ export type OpeningFigure = Pick<CaseFigure, 'value' | 'label' | 'caveat' | 'not
   readonly path?: string;
 };
 
-/** Those three, or the size of the perimeter while the directory has no company. */
+/** Those three. The size of the perimeter takes the place of any that is missing. */
 export async function openingFigures(ctx: Ctx, lang: Lang): Promise<OpeningFigure[]> {
   const own = await caseFigures(ctx, lang);
-  if (own.length > 0) return own;
   const w = inLang(caseWords, lang);
   const perimeter = await countedPerimeter(ctx);
   const note = w.population(perimeterName(perimeter)[lang], communesEdition);
@@ -78,9 +77,10 @@ export async function openingFigures(ctx: Ctx, lang: Lang): Promise<OpeningFigur
     [inhabitantsOf(perimeter.codes), w.inhabitants],
     [perimeter.communes.size, w.communes],
   ] as const;
-  return sizes.flatMap(([size, label]) =>
+  const others = sizes.flatMap(([size, label]) =>
     size > 1 ? { value: formatNumber(size, lang), label, caveat: null, note } : [],
   );
+  return [...own, ...others].slice(0, 3);
 }
 
 function sumFigure(

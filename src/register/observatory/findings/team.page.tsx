@@ -91,7 +91,9 @@ function Group({ id, title, cards, children }: GroupProps): VNode | null {
   if (cards.length === 0) return null;
   return (
     <section class="finding-group" aria-labelledby={id}>
-      <h2 id={id}>{title}</h2>
+      <h2 id={id} tabIndex={-1}>
+        {title}
+      </h2>
       {children}
       <ol class="finding-cards">
         {cards.map((card) => (
