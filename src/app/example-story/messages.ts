@@ -115,8 +115,8 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
   finding: {
     button: { fr: 'Voir les constats', en: 'See the findings' },
     instruction: {
-      fr: 'Un constat est un argument tiré de vos données. Trois sont retenus : plus bas, sous « Proposés », retenez-en un autre.',
-      en: 'A finding is an argument drawn from your data. Three are kept: further down, under “Proposed”, keep another.',
+      fr: 'Un constat est un argument tiré de vos données. Descendez à « Proposés », et retenez-en un.',
+      en: 'A finding is an argument drawn from your data. Go down to “Proposed”, and keep one.',
     },
     saved: { fr: 'Ce constat est maintenant public.', en: 'That finding is now public.' },
     see: { fr: 'Voir les constats sur le site', en: 'See the findings on the site' },

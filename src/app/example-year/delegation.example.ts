@@ -12,8 +12,8 @@ import { saved, type Year } from './year.ts';
 const once = 'example/year/delegation';
 const name = { fr: 'Salon deeptech de Tokyo (fictif)', en: 'Tokyo Deep Tech Show (fictitious)' };
 const intro = {
-  fr: 'Photonique, robotique, énergie : rencontrez nos entreprises sur le pavillon français. Ce salon et ses participants sont fictifs.',
-  en: 'Photonics, robotics and energy from the French Alps: meet our companies at the French pavilion. This show and its participants are fictitious.',
+  fr: 'Photonique, santé, énergie : rencontrez nos entreprises sur le pavillon français. Ce salon et ses participants sont fictifs.',
+  en: 'Photonics, health and energy from the French Alps: meet our companies at the French pavilion. This show and its participants are fictitious.',
 };
 const stands = {
   'cablelune-fictive': 'F11',
