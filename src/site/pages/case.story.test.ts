@@ -40,7 +40,7 @@ onPeople(
     const counted = await visitor.get('/territoire');
     assert.deepEqual(textsOf(counted, '.case-figures li'), [
       '12 entreprises1',
-      '449 509 habitants2',
+      '450 608 habitants2',
       '49 communes2',
     ]);
     assert.deepEqual(textsOf(counted, '.finding li'), [
