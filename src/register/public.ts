@@ -381,6 +381,7 @@ export {
   type RegisterYear,
   registerYear,
 } from './observatory/dashboards/year.queries.ts';
+export { statedTotalCaveat } from './observatory/findings/champions.rules.ts';
 export { findingsPath, publicFindingPath } from './observatory/findings/kept.rules.ts';
 export { type Finding, inBoth, sentenceOf } from './observatory/findings/model/finding.rules.ts';
 export {

@@ -101,6 +101,20 @@ export function drawingCards(blocks: readonly DrawingBlock[]): DocxBlock {
   return { kind: 'parts', make };
 }
 
+/** One line for each company, so that a first page holds them. */
+export function rankingLines({ items }: Ranking): DocxBlock {
+  const cell = (text: string, look: Parameters<typeof paragraph>[2]): TableCell =>
+    new TableCell({ verticalAlign: 'center', children: [paragraph(text, { spacing: { after: 30 } }, look)] });
+  const rows = items.map(({ name, detail, figures }, rank) => {
+    const values = figures.map(({ label, value }) => `${value} (${label})`).join(' · ');
+    const title = cell(values ? `${rank + 1}. ${name}` : name, { size: 19, bold: true });
+    return new TableRow({ children: [title, cell(detail, small), cell(values, { size: 16 })] });
+  });
+  const columnWidths = [0.28, 0.28, 0.44].map((share) => Math.floor(share * textWidth));
+  const table = { borders: TableBorders.NONE, layout: 'fixed', columnWidths, rows } as const;
+  return { kind: 'parts', make: () => [new Table({ ...table, width: { size: textWidth, type: 'dxa' } })] };
+}
+
 export function drawnBlock(content: Drawing | Ranking): DocxBlock {
   if (content.kind === 'drawing')
     return content.shape === 'columns' && content.items.length > 0

@@ -195,7 +195,7 @@ function contentsParts(
   return [
     paragraph(
       contents,
-      contentsAfter ? { keepNext: true, spacing: { before: 480, after: 120 } } : { pageBreakBefore: cover },
+      { pageBreakBefore: cover || Boolean(contentsAfter) },
       { size: 27, bold: true, color: deep },
     ),
     ...blocks.flatMap((block, rank) => (isChapter(block) ? line(block.text, rank) : [])),

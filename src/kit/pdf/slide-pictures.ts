@@ -119,6 +119,24 @@ function profile(one: SlideProfile, card: Area, materials: Materials): Shape[] {
   ];
 }
 
+/** A company on one line, where there are too many for cards. */
+function profileLine(one: SlideProfile, card: Area, materials: Materials): Shape[] {
+  const side = Math.min(38, card.h - 10);
+  const name = { x: card.x + side + 16, y: card.y + 3, w: card.w - side - 216, h: card.h - 6 };
+  const twoLines = (top: string, under: string, area: Area): Shape[] => [
+    ...written(top, { ...area, h: 0.6 * area.h }, 19, { ...bold, valign: 'bottom' }),
+    ...written(under, { ...area, y: area.y + 0.6 * area.h, h: 0.4 * area.h }, 12, soft),
+  ];
+  return [
+    box(card, inks.pale, 8),
+    ...logo(one, card.x + 8, card.y + (card.h - side) / 2, side, materials),
+    ...twoLines(one.name, one.detail, name),
+    ...inGrid(one.figures ?? [], { ...name, x: name.x + name.w + 4, w: 192 }, 2, 4).flatMap(
+      ([{ value, label }, cell]) => twoLines(value, label, cell),
+    ),
+  ];
+}
+
 function figures({ items }: SlideOf<'figures'>, area: Area, { deep }: Materials): Shape[] {
   const columns = items.length === 4 ? 2 : Math.min(3, items.length);
   const values = items.map((one) => one.value);
@@ -238,6 +256,10 @@ export function pictureOf(
         band(one, row, one.colour ?? bandColours[at] ?? materials.deep, materials),
       );
     case 'profiles':
+      if (slide.items.length > 6)
+        return inGrid(slide.items, area, 2, 8, 72).flatMap(([one, card]) =>
+          profileLine(one, card, materials),
+        );
       return inGrid(slide.items, area, slide.items.length > 4 ? 3 : 2, 12, 170).flatMap(([one, card]) =>
         profile(one, card, materials),
       );

@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import type { FirstPage } from '#kit/pdf/dossier.ts';
 import { labelRequestWords } from '../core/label-request.messages.ts';
 import { langOf, textIn } from '../letters/model/rules.ts';
+import { openingSentences } from '../model/answer-subjects.rules.ts';
 import { withoutCodes } from '../model/overview.rules.ts';
 import { dataBlock, type Printing } from './answer-blocks.component.ts';
 import { downloadWords } from './messages.ts';
@@ -23,7 +24,9 @@ export function firstPage({ content, call }: PrintedDossier, printing: Printing)
   return {
     title: w.summary,
     lead: lead.filter(Boolean).join(' '),
-    summary: { text: summary ? textIn(summary, lang) : '', lang: summary && langOf(summary, lang) },
+    summary: summary
+      ? { text: textIn(summary, lang), lang: langOf(summary, lang) }
+      : { text: openingSentences(call.content, content.answers), lang: undefined },
     blocks: overview.map((block) => dataBlock(block, '', printing)),
   };
 }

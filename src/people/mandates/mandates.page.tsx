@@ -12,10 +12,12 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { CopyLink } from '#kit/ui/copy-link.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { organisationNameIn, roleWithOrganisation } from '#kit/ui/organisation-name.ts';
 import { page } from '#kit/ui/page.tsx';
 import { hiddenFromDemo } from '../core/demo.queries.ts';
 import { signInWords } from '../core/messages.ts';
+import { listOrganisations } from '../core/organisations.queries.ts';
 import { directoryPermissions, mayKeepMandate, peoplePermissions } from '../core/permissions.ts';
 import { hasUnconfirmedAddress } from '../core/unconfirmed.queries.ts';
 import { MailNotice, SignInCommand } from '../outbox/mail-notice.component.tsx';
@@ -33,6 +35,8 @@ import { seatNotice } from './seat-notice.page.tsx';
 /** GET /mandats */
 export const showMandates: Screen = async (visit) => {
   const w = inLang(mandateWords, visit.lang);
+  // An administrator whom the command line appointed arrives here.
+  const isEmpty = (await listOrganisations(visit.ctx)).every(({ kind }) => kind === 'instance');
   return page(visit, {
     title: w.title,
     crumbs: [],
@@ -48,7 +52,18 @@ export const showMandates: Screen = async (visit) => {
         label: w.rename,
       },
     ],
-    body: await listView(visit, await mandatesList(visit)),
+    body: (
+      <>
+        {isEmpty && (
+          <Notice kind="info">
+            <p>
+              {w.notSetUp} <a href={visit.href('/site/reglages')}>{w.setUp}</a>
+            </p>
+          </Notice>
+        )}
+        {await listView(visit, await mandatesList(visit))}
+      </>
+    ),
   });
 };
 

@@ -27,6 +27,11 @@ export const mandateWords = {
     fr: 'Nommez un autre administrateur avant de mettre fin à ce rôle.',
     en: 'Appoint another administrator before ending this role.',
   },
+  notSetUp: {
+    fr: 'Pour commencer, dites à quoi sert ce site et nommez votre territoire ou votre programme.',
+    en: 'To get started, say what this site is for and name your territory or your programme.',
+  },
+  setUp: { fr: 'Configurer le site', en: 'Set up the site' },
   firstPerson: { fr: 'Premier utilisateur', en: 'First user' },
   firstPersonHint: {
     fr: 'Vous ou quelqu’un d’autre. Cette personne reçoit le rôle principal : responsable d’un territoire, secrétariat d’une assemblée, etc.',

@@ -43,7 +43,7 @@ export const unpackedSheets = memoize(
 );
 
 /** An import stored before release 0.11 may have a text of two encodings, or a zip of which only the first file was noted. */
-function encodingOf({ notes, sheets }: SheetsSeen): Encoding | undefined {
+export function encodingOf({ notes, sheets }: SheetsSeen): Encoding | undefined {
   const noted = encodingNamed(notes.encoding);
   if (noted && noted !== 'utf-8') return noted;
   return notes.encoding === 'mixed' || sheets.length > 1 ? 'windows-1252' : undefined;
@@ -67,7 +67,7 @@ export async function rowsOfFile(
 /** Keeps the choices of a draft, which are suggested for the territory's next files once it is applied. */
 export async function storeChoices(
   tx: Tx,
-  draft: ImportNow,
+  draft: Pick<ImportNow, 'id' | 'territoryId'>,
   choices: Choices,
   mandateId: string,
   at: Date,

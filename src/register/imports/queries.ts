@@ -174,6 +174,18 @@ export async function findKeptFile(db: ReadDb, organisationId: string, id: strin
   return row === undefined ? null : { ...row, size: Number(row.bytes) };
 }
 
+/** The file that an import read, unless it was discarded. */
+export async function fileOfImport(
+  db: ReadDb,
+  { territoryId, fileSha256 }: ImportNow,
+): Promise<KeptFile | null> {
+  const { rows } = await sql<{ id: string }>`select id from register.kept_import_file
+    where organisation_id = ${territoryId}::uuid and sha256 = ${fileSha256} order by at desc limit 1`.execute(
+    db,
+  );
+  return findKeptFile(db, territoryId, rows[0]?.id ?? '');
+}
+
 export interface EarlierImport {
   readonly id: string;
   readonly number: string;

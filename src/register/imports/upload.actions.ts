@@ -11,6 +11,7 @@ import { mediaTypes } from '#kit/files/file-types.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
 import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
+import type { Choices } from '#kit/imports/target.ts';
 import type { Encoding } from '#kit/tables/encoding.ts';
 import type { SheetsSeen } from '#kit/tables/read-sheets.ts';
 import { SheetFault } from '#kit/tables/sheet.ts';
@@ -25,7 +26,7 @@ import {
   sourceOf,
   withOwnFile,
 } from '#register/actors/sources/rules.ts';
-import { sheetsOfFile, unpackedSheets } from './choices.actions.ts';
+import { sheetsOfFile, storeChoices, unpackedSheets } from './choices.actions.ts';
 import { findKeptFile, type ImportNow, type KeptFile } from './queries.ts';
 
 /**
@@ -97,6 +98,8 @@ export async function startImport(
     readonly once: string;
     readonly seen?: SheetsSeen;
     readonly encoding?: Encoding | undefined;
+    /** Of the draft that this one replaces. */
+    readonly choices?: Choices | null;
   },
 ): Promise<Result<string, StartRefusal>> {
   const at = ctx.now();
@@ -127,6 +130,8 @@ export async function startImport(
         .insertInto('register.import')
         .values(draftOf(id, viewer, file, looked.value, sourceOf(source), at))
         .execute();
+      const { id: mandateId, organisationId: territoryId } = present(viewer.acting, 'it was allowed');
+      if (given.choices) await storeChoices(tx, { id, territoryId }, given.choices, mandateId, at);
       return ok(id);
     },
   });

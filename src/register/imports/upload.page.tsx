@@ -20,7 +20,8 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { givenSource, listSourceQuestions } from '#register/actors/sources/form.page.ts';
 import { importFaultWords, importWords } from '#register/actors/sources/messages.ts';
-import { unpackedSheets } from './choices.actions.ts';
+import { encodingOf, unpackedSheets } from './choices.actions.ts';
+import { draftChoices } from './choices.queries.ts';
 import { FactsLayouts, FileNotes, SameFile } from './file-notes.component.tsx';
 import { importCrumbs, importsPath } from './layout.page.tsx';
 import { perimeterOffer } from './perimeter/offer.page.tsx';
@@ -28,10 +29,13 @@ import {
   draftOfFile,
   type EarlierSource,
   earlierSources,
+  fileOfImport,
+  findImport,
   findKeptFile,
   importOfFile,
   type KeptFile,
 } from './queries.ts';
+import { abandonImport } from './undo.actions.ts';
 import { keepFile, startImport } from './upload.actions.ts';
 
 const newPath = `${importsPath}/nouveau`;
@@ -64,7 +68,7 @@ const fileForm = declareForm<null, keyof typeof importFaultWords, ReadFile>({
           ],
         },
       ],
-      values: { origin: url.searchParams.get('origine') === 'citee' ? 'cited' : 'own' },
+      values: { origin: url.searchParams.has('citer') ? 'cited' : 'own' },
       button: w.readFile,
       data: { turbo: 'false' },
     };
@@ -118,6 +122,8 @@ interface SourceStep {
   readonly file: KeptFile | null;
   readonly encoding: Encoding | undefined;
   readonly sources: readonly EarlierSource[];
+  /** The id of the import that read this file without its source. */
+  readonly uncited?: string;
 }
 
 function organisationOf({ viewer }: Visit): string {
@@ -133,9 +139,9 @@ const sourceForm = declareForm<SourceStep, string, string>({
   load: async (visit) => {
     const form = await visit.form();
     const file = await findKeptFile(visit.ctx.db, organisationOf(visit), form.text('file'));
-    return sourceStep(visit, file, sentEncoding(form));
+    return { ...(await sourceStep(visit, file, sentEncoding(form))), uncited: form.text('uncited') };
   },
-  form: (visit, { file, encoding, sources }) => {
+  form: (visit, { file, encoding, sources, uncited }) => {
     const w = inLang(importWords, visit.lang);
     const choices = sources.map((one) => ({ value: one.importId, label: `${one.title} (${one.publisher})` }));
     const like: Question = {
@@ -148,7 +154,12 @@ const sourceForm = declareForm<SourceStep, string, string>({
     };
     return {
       path: `${importsPath}/source`,
-      hidden: { ...progressField, file: file?.id ?? '', ...(encoding && { [encodingField]: encoding }) },
+      hidden: {
+        ...progressField,
+        file: file?.id ?? '',
+        ...(uncited && { uncited }),
+        ...(encoding && { [encodingField]: encoding }),
+      },
       questions: [...(sources.length > 0 ? [like] : []), ...listSourceQuestions(visit.lang)],
       values: { readOn: civilDay(visit.ctx.now()) },
       button: w.goOn,
@@ -156,7 +167,7 @@ const sourceForm = declareForm<SourceStep, string, string>({
       data: { turbo: 'false' },
     };
   },
-  act: async ({ ctx, viewer, lang }, { file, encoding, sources }, { form, once }) => {
+  act: async ({ ctx, viewer, lang }, { file, encoding, sources, uncited = '' }, { form, once }) => {
     const like = sources.find((one) => one.importId === form.text('like'));
     const typed = givenSource(form);
     const source = {
@@ -168,7 +179,11 @@ const sourceForm = declareForm<SourceStep, string, string>({
     };
     await takeTurn(ctx, { bytes: file?.size ?? 0 });
     reportProgress(ctx, 'reading');
-    const begun = await startImport(ctx, viewer, { fileId: file?.id ?? '', source, once, encoding });
+    const earlier = await findImport(ctx.db, viewer.acting?.organisationId ?? '', uncited);
+    const draft = earlier?.state === 'draft' && earlier.fileSha256 === file?.sha256 ? earlier : undefined;
+    const read = draft && { seen: draft.seen, choices: await draftChoices(ctx.db, draft) };
+    const begun = await startImport(ctx, viewer, { fileId: file?.id ?? '', source, once, encoding, ...read });
+    if (begun.ok && draft) await abandonImport(ctx, viewer, draft.id);
     if (begun.ok) return begun;
     return refuse(
       ...begun.refusals.map((one) =>
@@ -181,8 +196,17 @@ const sourceForm = declareForm<SourceStep, string, string>({
   back: () => importsPath,
 });
 
-/** GET /acteurs/imports/nouveau */
-export const showNewImport: Screen = async (visit) =>
+/** GET /acteurs/imports/nouveau. `?citer=` names an import, whose file is read again with its source. */
+export const showNewImport: Screen = async (visit) => {
+  const { ctx, url } = visit;
+  const one = await findImport(ctx.db, organisationOf(visit), url.searchParams.get('citer') ?? '');
+  const file = one && (await fileOfImport(ctx.db, one));
+  return file
+    ? drawSource(visit, { ...(await sourceStep(visit, file, encodingOf(one.seen))), uncited: one.id })
+    : drawUpload(visit);
+};
+
+const drawUpload = async (visit: Visit): Promise<Response> =>
   page(visit, {
     title: importWords.fileTitle[visit.lang],
     heading: { lead: importWords.fileLead[visit.lang] },
@@ -202,7 +226,7 @@ export const postSource: Screen = sourceForm.postOn(drawSource);
 async function drawSource(visit: Visit, step: SourceStep, seen?: SheetsSeen): Promise<Response> {
   const { lang } = visit;
   const { file } = step;
-  if (file === null) return showNewImport(visit);
+  if (file === null) return drawUpload(visit);
   const w = inLang(importWords, lang);
   const rows = seen?.sheets.reduce((sum, sheet) => sum + sheet.rowCount, 0) ?? 0;
   return page(visit, {

@@ -163,6 +163,10 @@ export const areaWords = {
 
 /** The checklist that follows the set-up. */
 export const checklistWords = {
+  setUp: {
+    fr: 'Configurer le site et créer votre territoire',
+    en: 'Set up the site and create your territory',
+  },
   perimeter: { fr: 'Indiquer le périmètre du territoire', en: 'Set the area that the territory covers' },
   actors: { fr: 'Importer vos premières organisations', en: 'Import your first organisations' },
   figure: { fr: 'Publier un premier chiffre', en: 'Publish your first figure' },

@@ -11,6 +11,7 @@ import { onEmpty } from '../../../test/harness/world.ts';
 import { journeyIn } from '../../../test/journey/in-process.ts';
 import { logo, setUpAnswers, setUpSite } from '../../../test/journey/site.ts';
 import { loadTimeZone } from '../public.ts';
+import { checklistWords } from './messages.ts';
 import { issueSetUpLink } from './set-up.actions.ts';
 
 const refused = { status: 422 };
@@ -58,6 +59,14 @@ onEmpty('one form sets up a site, its organisations and a checklist that ticks i
   assert.match((await visitor.get('/en/mentions-legales')).text, /director Association Armor/);
   await anna.follow('Mon espace');
   assert.doesNotMatch(anna.text, /Compléter les mentions légales|Indiquer le périmètre/);
+});
+
+onEmpty('an administrator whom the command line appointed is led to the set-up', async (world) => {
+  const root = world.visitor();
+  const secret = await appointAdministrator(world.ctx, { email: 'root@armor.example', name: 'Root' });
+  const { path } = await root.follow(await root.post(`/connexion/${secret}`, {}), 'Configurer le site');
+  assert.equal(path, '/site/reglages');
+  assert.equal((await root.follow(await root.get('/mon-espace'), checklistWords.setUp)).path, path);
 });
 
 onEmpty('a later start replaces the link, and an administrator ends it', async (world) => {

@@ -187,7 +187,10 @@ function changes(viewer: Viewer): ChangeKind[] {
 /** The checklist that the set-up leaves. A step is done once the thing it asks for exists. */
 async function firstSteps(ctx: Ctx, viewer: Viewer): Promise<FirstStep[]> {
   const state = await siteState(ctx);
-  if (!state.configured) return [];
+  if (!state.configured)
+    return viewer.acting?.role === 'administrator' && state.territories.length === 0
+      ? [{ path: '/site/reglages', label: checklistWords.setUp, done: false, isFirst: true }]
+      : [];
   return (await stepsOf(ctx, viewer, state)).map(([name, path, done]) => ({
     path: sitePath(state, ctx.territory, path),
     label: checklistWords[name],

@@ -1,10 +1,13 @@
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { SlideDeck } from '#kit/pdf/slides.ts';
+import { answersOnSubjects } from '../../model/answer-subjects.rules.ts';
 import type { NoteFacts } from '../facts.queries.ts';
 import type { NoteContent } from '../rules.ts';
+import { excerptProposals, withReasons } from './excerpts.rules.ts';
 import { answerNotes } from './notes.rules.ts';
 import { readProposals } from './proposals.component.ts';
 import { readPlan } from './queries.ts';
-import { partsOf, type Talk } from './talk.rules.ts';
+import { partsOf, type Talk, type TalkPart } from './talk.rules.ts';
 
 /** `note` is that of the council to which it is given, if any. `colour` is the territory's. */
 export async function readTalk(
@@ -14,23 +17,30 @@ export async function readTalk(
   colour: string | null,
 ): Promise<Talk> {
   const { candidature, draft } = facts;
-  const proposals = await readProposals(ctx, note, facts);
+  const answers = answersOnSubjects(candidature.call.content, draft.answers);
+  const proposals = await readProposals(ctx, note, facts, excerptProposals(answers));
   const all = partsOf(await readPlan(ctx.db, candidature.id), proposals);
   const shown = all.filter((one) => !one.planned.isRemoved);
-  const answers = answerNotes(
-    candidature.call.content,
-    draft.answers,
+  const notes = answerNotes(
+    answers,
     shown.map(({ key }) => key),
   );
+  const parts = shown.map((part) => ({
+    ...part,
+    slides: note ? part.slides : part.slides.map((slide) => withReasons(slide, shown)),
+    notes: [...part.notes, ...(notes.get(part.key) ?? [])],
+  }));
+  const deckOf = (some: readonly TalkPart[]): SlideDeck => ({
+    title: candidature.title.fr,
+    footer: candidature.standing === 'rehearsal' ? 'Document fictif.' : '',
+    colour,
+    slides: some.flatMap(({ slides }) => slides),
+  });
   return {
-    parts: shown.map((part) => ({ ...part, notes: [...part.notes, ...(answers.get(part.key) ?? [])] })),
+    parts,
     removed: all.filter((one) => one.planned.isRemoved),
     proposed: proposals.map(({ key }) => key),
-    deck: {
-      title: candidature.title.fr,
-      footer: candidature.standing === 'rehearsal' ? 'Document fictif.' : '',
-      colour,
-      slides: shown.flatMap(({ slides }) => slides),
-    },
+    wholeDeck: deckOf(parts),
+    deck: deckOf(parts.filter((one) => !one.isExcerpt)),
   };
 }

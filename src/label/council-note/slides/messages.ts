@@ -77,8 +77,8 @@ export const slideWords = {
   save: { fr: 'Enregistrer la diapositive', en: 'Save the slide' },
   send: { fr: 'Joindre les diapositives pour le rapporteur', en: 'Include the slides for the rapporteur' },
   sendHint: {
-    fr: 'Ce sont celles de la présentation orale, sans leurs notes. Elles deviennent publiques avec la séance.',
-    en: 'They are those of the talk, without their notes. They become public with the meeting.',
+    fr: 'Ce sont celles de la présentation orale, sans leurs notes ni celles qui citent vos réponses. Elles deviennent publiques avec la séance.',
+    en: 'They are those of the talk, without their notes or the slides that quote your answers. They become public with the meeting.',
   },
   notSent: {
     fr: 'Le secrétariat a les deux textes, mais pas les diapositives actuelles.',

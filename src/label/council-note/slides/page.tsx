@@ -66,7 +66,7 @@ function Card({
   drawn,
 }: Props & { readonly part: TalkPart; readonly drawn: readonly DrawnSlide[] }): VNode {
   const w = inLang(slideWords, visit.lang);
-  const { parts, deck } = talk;
+  const { parts, wholeDeck: deck } = talk;
   const ways = ([part !== parts[1] && 'up', part !== parts.at(-1) && 'down', 'remove'] as const).filter(
     (way) => way !== false,
   );
@@ -144,7 +144,7 @@ function Audiences({ visit, talk: { candidature, councils, council: chosen } }: 
 
 export async function drawTalk(visit: Visit, talk: TeamTalk): Promise<Response> {
   const w = inLang(slideWords, visit.lang);
-  const { candidature, parts, deck } = talk;
+  const { candidature, parts, wholeDeck: deck } = talk;
   const minutes = parts.reduce((sum, part) => sum + part.minutes, 0);
   const drawn = await drawSlides(deck, visit.ctx.files);
   const file = (ending: string, label: string, kind?: 'secondary'): VNode => (
@@ -191,8 +191,8 @@ export function downloadTalk(format: 'pdf' | 'pptx'): Screen {
     const talk = await loadTalk(visit);
     const { files, now } = visit.ctx;
     const file = await (format === 'pdf'
-      ? renderSlides(talk.deck, files, now())
-      : renderPptx(talk.deck, slideNotes(talk), files));
+      ? renderSlides(talk.wholeDeck, files, now())
+      : renderPptx(talk.wholeDeck, slideNotes(talk), files));
     return download(file, `presentation-${talk.candidature.slug}.${format}`, mediaTypes[format]);
   };
 }

@@ -82,17 +82,19 @@ function requestProposal(note: NoteContent | null, { candidature, draft, closes 
         block.kind === 'list' ? block.items : 'text' in block ? block.text : [],
       )
     : [];
+  const label = draft.label && `label «\u00a0${draft.label.name.fr}\u00a0»`;
   const terms = [
     ['Appel', candidature.call.name.fr],
-    ['Label demandé', draft.label?.name.fr],
     ['Portée par', candidature.carrier],
     ['Clôture de l’appel', closes && formatPartialDate(closes, 'fr')],
   ].flatMap(([name, value]) => (value ? `${name}\u00a0: ${value}` : []));
   const plain: Slide = {
     kind: 'request',
     title: note
-      ? 'Il est proposé à l’assemblée de soutenir la candidature'
-      : 'Nous vous demandons de soutenir cette candidature',
+      ? `Il est proposé à l’assemblée de soutenir la candidature${label ? ` au ${label}` : ''}`
+      : label || !candidature.isExternal
+        ? `Nous vous demandons le ${label ?? 'label'}`
+        : 'Nous vous demandons de retenir cette candidature',
     lead: '',
     items: terms,
     total: asked[0]?.split('. ')[1] ?? '',
@@ -134,7 +136,7 @@ async function landscapeProposal(
     {
       key: 'landscape',
       slides: [slide],
-      minutes: 3,
+      minutes: 2,
       notes: [leaders.boxes.join('\n')],
       isFinding: chain !== undefined,
     },
@@ -180,6 +182,7 @@ export async function readProposals(
   ctx: Ctx,
   note: NoteContent | null,
   facts: NoteFacts,
+  excerpts: readonly Proposal[],
 ): Promise<Proposal[]> {
   const { candidature, draft, supporters } = facts;
   const directory = await directoryReader({ ...ctx, seesTeamOnly: false }, candidature.id);
@@ -191,6 +194,7 @@ export async function readProposals(
       figures.keyFigures().flatMap((block) => (block.kind === 'figures' ? block.items : [])),
       figures.keySources().flatMap((block) => ('text' in block ? block.text : [])),
     ),
+    ...excerpts,
     ...supportersProposal(supporters.count, await supporterNames(directory, supporters)),
     requestProposal(note, facts),
   ];

@@ -14,7 +14,7 @@ import {
   sentenceOf,
   summaryIn,
 } from '#register/public.ts';
-import { championFigures } from '../../dossier/embeds/champions.rules.ts';
+import { championFigures, statedCaveat, withCaveat } from '../../dossier/embeds/champions.rules.ts';
 import { withoutCodes } from '../../model/overview.rules.ts';
 
 export interface Proposal {
@@ -26,9 +26,13 @@ export interface Proposal {
   readonly notes: readonly string[];
   /** Its title is a finding's sentence, whose figures follow the data. */
   readonly isFinding?: boolean;
+  /** It quotes an answer, which is not public. */
+  readonly isExcerpt?: boolean;
+  /** Under this name, the last slide recalls its title. */
+  readonly topic?: string;
 }
 
-const [championsMax, supportersMax, figuresMax, summaryMax] = [4, 24, 3, 96];
+const [championsMax, supportersMax, figuresMax, summaryMax] = [10, 24, 3, 96];
 
 export function slideName(name: string, logo: SlideName['logo'] | undefined, slug?: string): SlideName {
   const { letters, tone } = monogramOf(name);
@@ -59,6 +63,7 @@ export function findingProposal(finding: Finding): Proposal {
     minutes: 2,
     notes: [words.remark],
     isFinding: true,
+    ...(!finding.caveat && { topic: 'Le territoire' }),
   });
   if (picture.kind === 'dots') {
     const { lit, all } = dotsOf(picture);
@@ -94,7 +99,10 @@ export function championsProposal(
   { hasChampions, share, note }: ChampionsContext,
 ): Proposal[] {
   if (champions.length === 0) return [];
-  const items = champions.slice(0, championsMax).map((one) => {
+  // The slide shows as many as its title counts.
+  const count = Number(share?.values['count']?.fr ?? (hasChampions ? champions.length : 4));
+  const shown = champions.slice(0, Math.min(count, championsMax));
+  const items = shown.map((one) => {
     const summary = summaryIn(one.actor, 'fr');
     const text = summary?.lang === 'fr' ? summary.text.replace(/\s+/g, ' ') : '';
     const sector = [sectorsOf(one.actor)[0]?.name.fr, one.actor.commune].filter(Boolean).join(' · ');
@@ -109,13 +117,13 @@ export function championsProposal(
   const title = hasChampions
     ? `Le territoire compte ${counted(champions.length, 'fr', 'champion')}`
     : 'Ces entreprises ont levé le plus de fonds sur le territoire';
-  const order =
-    champions.length > items.length ? 'Ici, les quatre premières entreprises par leurs fonds levés.' : '';
+  const order = count <= championsMax ? '' : 'Ici, les dix premières entreprises par leurs fonds levés.';
+  const remarks = [share && remarkText(share, 'fr'), order].filter(Boolean).join(' ');
   const slide: Slide = {
     kind: 'profiles',
     title: share ? sentenceOf(share, 'fr') : title,
     items,
-    remark: [share && remarkText(share, 'fr'), order].filter(Boolean).join(' '),
+    remark: withCaveat(remarks, statedCaveat(shown, 'fr')),
     ...footOf(share ?? { note }),
   };
   const lines = champions.map((one, at) =>
@@ -128,7 +136,7 @@ export function championsProposal(
     {
       key: 'champions',
       slides: [slide],
-      minutes: 3,
+      minutes: 2,
       notes: [slide.remark ?? '', lines.join('\n')],
       isFinding: share !== undefined,
     },
@@ -154,7 +162,7 @@ export function figuresProposal(
     source: cited.map((source) => source.split('\n', 1)[0]).join(' '),
   };
   const lines = figures.map(({ label, value, note }) => `${label}\u00a0: ${value} (${note})`);
-  return [{ key: 'figures', slides: [slide], minutes: 2, notes: [lines.join('\n'), ...sources] }];
+  return [{ key: 'figures', slides: [slide], minutes: 1, notes: [lines.join('\n'), ...sources] }];
 }
 
 /** `named` are those of the `count` supporters that agreed to be named. */
@@ -167,7 +175,6 @@ export function supportersProposal(count: number, named: readonly SlideName[]): 
     named.length > items.length ? `, ici les ${items.length} premières dans l’ordre alphabétique` : '';
   const source = `Organisations qui ont signé une lettre de soutien. Seules celles qui l’ont accepté sont nommées${room}.`;
   const slide: Slide = { kind: 'wall', title: `${value} ${label}`, value, label, items, source };
-  return [
-    { key: 'supporters', slides: [slide], minutes: 1, notes: [named.map((one) => one.name).join(', ')] },
-  ];
+  const notes = [named.map((one) => one.name).join(', ')];
+  return [{ key: 'supporters', slides: [slide], minutes: 1, notes, topic: 'Les soutiens' }];
 }

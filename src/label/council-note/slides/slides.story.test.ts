@@ -4,6 +4,7 @@ import { itemPapersWords as w } from '#council/agenda/papers.messages.ts';
 import { papersWords } from '#council/papers/messages.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { convene, draftSitting } from '../../../../test/harness/convocation-steps.ts';
+import { writeAnswer } from '../../../../test/harness/dossier-steps.ts';
 import { hideAllFigures } from '../../../../test/harness/hide-figures.ts';
 import { sqlOn } from '../../../../test/harness/other-file.ts';
 import { accepted, laterOn } from '../../../../test/harness/own-council.ts';
@@ -77,21 +78,25 @@ story(
   },
 );
 
-story('slides follow the clerk’s articles, and drop a supporter who hides', async (world) => {
-  const lead = await world.enter('mandate/territory-lead');
-  for (const name of ['Abeille Fidèle', 'Atelier Discret'])
-    await uploadLetter(lead, dossier, name, { listed: true });
-  const { clerk, base } = await taken(world, lead, true);
-  const text = `${base}/textes/${(await storedRow(world, 'council.item_slides'))['item_id']}`;
-  await accepted(clerk, text, { articles: 'Verser la moitié' });
-  await convene(clerk, base);
-  const { id } = await storedRow(world, 'label.letter_invitation', { structure_name: 'Atelier Discret' });
-  await accepted(lead, `${dossier}/dossier/lettres/${id}/affichage`, { listed: 'no' });
-  const slides = pdfText(await world.visitor().download(`${base}/points/1/diapositives.pdf`));
-  assert.match(slides, /Ouvrir une halle.*Abeille Fidèle.*Verser la moitié/);
-  assert.doesNotMatch(slides, /Discret|Il est proposé|Aparté/);
-  assert.equal(pdfText(await clerk.download(`${text}/diapositives.pdf`)), slides);
-});
+story(
+  'slides follow the clerk’s articles, quote no answer, and drop a supporter who hides',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    for (const name of ['Abeille Fidèle', 'Atelier Discret'])
+      await uploadLetter(lead, dossier, name, { listed: true });
+    await writeAnswer(lead, dossier, 'gouvernance', 'Un comité Discret décide. Le bureau exécute.');
+    const { clerk, base } = await taken(world, lead, true);
+    const text = `${base}/textes/${(await storedRow(world, 'council.item_slides'))['item_id']}`;
+    await accepted(clerk, text, { articles: 'Verser la moitié' });
+    await convene(clerk, base);
+    const { id } = await storedRow(world, 'label.letter_invitation', { structure_name: 'Atelier Discret' });
+    await accepted(lead, `${dossier}/dossier/lettres/${id}/affichage`, { listed: 'no' });
+    const slides = pdfText(await world.visitor().download(`${base}/points/1/diapositives.pdf`));
+    assert.match(slides, /Ouvrir une halle.*Abeille Fidèle.*Verser la moitié/);
+    assert.doesNotMatch(slides, /Discret|Il est proposé|Aparté/);
+    assert.equal(pdfText(await clerk.download(`${text}/diapositives.pdf`)), slides);
+  },
+);
 
 story(
   'slides reach the clerk only if the lead includes them, and are not ticked once the note is edited',

@@ -15,7 +15,9 @@ export interface Talk {
   readonly removed: readonly TalkPart[];
   /** The keys of all that Totem proposes today. */
   readonly proposed: readonly string[];
-  /** It holds no note, so it can be sent to a council. */
+  /** What the team projects and downloads. */
+  readonly wholeDeck: SlideDeck;
+  /** It holds no note and quotes no answer, so it can be sent to a council, which publishes it. */
   readonly deck: SlideDeck;
 }
 

@@ -34,11 +34,11 @@ onPeople(
     const { path } = await lead.send(opening, {
       title: 'Brume',
       callName: 'Industrie',
-      questions: 'Budget ?',
+      questions: 'Principes ?',
     });
-    await writeAnswer(lead, path.replace(/\/dossier$/, ''), 'budget', 'Une halle.\n\n- Un **four**');
+    await writeAnswer(lead, path.replace(/\/dossier$/, ''), 'principes', 'Une halle.\n\n- Un **four**');
     const own = `${path}/presentation`;
-    const request = 'Nous vous demandons de soutenir cette candidature';
+    const request = 'Nous vous demandons de retenir cette candidature';
     (await lead.get(own)).shows('2 diapositives · 3 minutes sur 20').shows(w.noFinding);
 
     const slide = {
@@ -73,6 +73,19 @@ onPeople(
   },
 );
 
+story('the governance has a slide of whole sentences, with its answer as notes', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const claim = 'Des fondateurs dirigent le comité';
+  const answer = `${claim}. Mme A. Roux le préside avec 14 membres. Il a 3 collèges.\n\nEn 2027, deux salariés arrivent.`;
+  await writeAnswer(lead, dossier, 'gouvernance', answer);
+  const rank = titlesOn(await lead.get(`${talk}?conseil=aucun`)).indexOf(claim) + 1;
+  const file = await lead.download(`${talk}.pptx?conseil=aucun`);
+  const slide = pptxText(file, new RegExp(`/slide${rank}\\.xml$`));
+  assert.match(slide, /14 membres\nMme A\. Roux le préside avec 14 membres\.\nDeux salariés\nEn 2027/);
+  assert.match(pptxText(file, new RegExp(`notesSlide${rank}\\.xml$`)), /Il a 3 collèges/);
+  assert.match(pptxText(file, /slides\//), new RegExp(`La gouvernance\n${claim}`));
+});
+
 story('the notes hold each answer whole, and neither file names what is hidden', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
   const answer = `${'Le comité se réunit chaque mois. '.repeat(60)}Fin.`;
@@ -82,7 +95,6 @@ story('the notes hold each answer whole, and neither file names what is hidden',
   const before = await lead.download(`${talk}.pptx`);
   const notes = pptxText(before, /notesSlide/);
   assert.ok(notes.includes(answer));
-  assert.doesNotMatch(pptxText(before, /slides\//), /se réunit/);
   const [, first = '', second = '', figure = ''] =
     /^1\. (.+?) · .*\n2\. (.+?) · fonds levés\s: ([^·\n]+€)/m.exec(notes) ?? assert.fail(notes);
 

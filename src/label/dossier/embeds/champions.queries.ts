@@ -6,7 +6,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { readRanking } from '#register/parts.tsx';
 import { sectorsOf, summaryIn } from '#register/public.ts';
 import type { AnswerBlock } from '../../model/rich-answer.rules.ts';
-import { championFigures } from './champions.rules.ts';
+import { championFigures, statedCaveat } from './champions.rules.ts';
 
 export const championsId = 'champions';
 
@@ -79,6 +79,7 @@ export async function leadersBlock(
     title: (hasChampions ? w.title : w.funded)[lang],
     ...(hasChampions && { claim: w.claim[lang](companies.length) }),
     caption: [isCut && w.first[lang](champions.length), isRanked && w.order[lang]].filter(Boolean).join(', '),
+    caveat: statedCaveat(champions, lang),
     items: champions.map((one) => itemOf(one, lang)),
     definition: `${(hasChampions ? w.selected : w.listed)[lang]} ${w.method[lang]}`,
     perimeter: cohort?.owner.name ?? perimeter[lang],

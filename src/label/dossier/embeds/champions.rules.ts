@@ -1,6 +1,6 @@
 import type { Champion } from '#champions/public.ts';
 import type { Lang } from '#kit/base/i18n.ts';
-import { headlineText } from '#register/public.ts';
+import { headlineText, statedTotalCaveat } from '#register/public.ts';
 
 /** Its public funds raised and headcount, where they are known. */
 export function championFigures(
@@ -12,4 +12,14 @@ export function championFigures(
     const date = headline.type === 'round' ? '' : ` ${headline.facts[0]?.date.slice(0, 4) ?? ''}`;
     return headline.quantity === null || value === null ? [] : { value, label: label.toLowerCase() + date };
   });
+}
+
+/** Empty unless a source stated the total of one of them. */
+export function statedCaveat(champions: readonly Champion[], lang: Lang): string {
+  return champions.some(({ headlines }) => headlines.round.stated) ? statedTotalCaveat[lang] : '';
+}
+
+/** A finding on the same funds may give it already. */
+export function withCaveat(text: string, caveat: string): string {
+  return text.includes(caveat) ? text : `${text} ${caveat}`.trim();
 }

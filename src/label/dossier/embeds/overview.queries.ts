@@ -8,19 +8,23 @@ import type { Candidature } from '../../candidatures/queries.ts';
 import type { AnswerBlock } from '../../model/rich-answer.rules.ts';
 import { directoryReader } from '../figures/counts.queries.ts';
 import { leadersBlock } from './champions.queries.ts';
+import { withCaveat } from './champions.rules.ts';
 import { brandingAmong, readAssets } from './queries.ts';
 import { findBlock } from './resolve.queries.ts';
 
 const [findingsMax, championsMax] = [3, 6];
 
-/** The champions under the finding on their share of the funds, whose note follows theirs. */
-function withShare(champions: AnswerBlock, share: AnswerBlock): AnswerBlock {
+/** The champions with the finding on their share of the funds, whose note follows theirs. It is their title if all those that it counts are shown. */
+function withShare(champions: AnswerBlock, share: AnswerBlock, isTitle: boolean): AnswerBlock {
   const texts = (lang: Lang): AnswerBlock[Lang] => {
     const [own, { title, caption, caveat, definition, perimeter }] = [champions[lang], share[lang]];
     return {
       ...own,
-      claim: title,
-      caveat: [`${caption}.`, caveat].filter(Boolean).join(' '),
+      ...(isTitle && { claim: title }),
+      caveat: withCaveat(
+        [!isTitle && `${title}.`, `${caption}.`, caveat].filter(Boolean).join(' '),
+        own.caveat ?? '',
+      ),
       definition: `${own.definition} ${definition}`,
       perimeter,
     };
@@ -37,7 +41,9 @@ export async function readOverview(reader: Ctx, dossier: Pick<Candidature, 'id'>
   if (imported) return [...imported];
   const ctx = await directoryReader({ ...reader, seesTeamOnly: false }, dossier.id);
   if (!ctx) return [];
-  const kept = (await keptFindings(ctx)).map((finding) => ({
+  const all = await keptFindings(ctx);
+  const counted = all.find(({ key }) => key === 'champions-funds')?.values['count']?.fr;
+  const kept = all.map((finding) => ({
     ...findingChart(finding, civilDay(ctx.now())),
     id: findingPrefix + finding.key,
   }));
@@ -48,6 +54,8 @@ export async function readOverview(reader: Ctx, dossier: Pick<Candidature, 'id'>
   return [
     ...(counts ? [counts] : []),
     ...findings,
-    ...(leaders ? [share ? withShare(leaders.block, share) : leaders.block] : []),
+    ...(leaders
+      ? [share ? withShare(leaders.block, share, Number(counted) <= championsMax) : leaders.block]
+      : []),
   ];
 }

@@ -18,7 +18,7 @@ export async function benchmarkNotice(
       {!citesPublicSource(source) && (
         <p>
           {comparisonWords.uncited[lang]}{' '}
-          <a href={href('/acteurs/imports/nouveau?origine=citee')}>{comparisonWords.cite[lang]}</a>
+          <a href={href(`/acteurs/imports/nouveau?citer=${id}`)}>{comparisonWords.cite[lang]}</a>
         </p>
       )}
       {state === 'applied' && (

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
+import { importWords } from '#register/actors/sources/messages.ts';
 import { loadBenchmarkExample } from '#register/directory/example/benchmark.example.ts';
 import { selectedFigureWords } from '#register/team-table/table/visibility/figures.messages.ts';
+import { checkColumns, someSource } from '../../../../test/harness/import-steps.ts';
 import { applied, leadInGrenoble, previewed, undo } from '../../../../test/harness/list-versions.ts';
 import { importPublicList, nationalCompanies, nationalList } from '../../../../test/harness/national-list.ts';
 import { lastEntry, storedRow, storedRows } from '../../../../test/harness/stored.ts';
@@ -109,6 +111,22 @@ onPeople('a members’ sheet is no benchmark, and a private list serves the team
     found.map(({ key }) => [key, true]),
   );
 });
+
+onPeople(
+  'citing a draft’s source keeps its file and its choices, and leaves no other draft',
+  async (world) => {
+    const lead = await leadInGrenoble(world);
+    const asked = await lead.follow(await previewed(lead, nationalList(), 'liste.csv'), comparisonWords.cite);
+    const form = asked.form(importWords.goOn);
+    const columns = await lead.navigate(form.action, new URLSearchParams({ ...form.fields, ...someSource }));
+    const [before, carried] = await storedRows(world, 'register.import_choice');
+    assert.deepEqual(carried?.['choices'], before?.['choices']);
+    await applied(lead, await checkColumns(lead, columns));
+    const states = (await storedRows(world, 'register.import')).map((one) => one['state']);
+    assert.deepEqual(states.sort(), ['abandoned', 'applied']);
+    assert.equal((await findings(world)).get('rank-density')?.isPublishable, true);
+  },
+);
 
 onPeople('a sum of rounds is not published once one of its amounts is hidden', async (world) => {
   const lead = await leadInGrenoble(world);

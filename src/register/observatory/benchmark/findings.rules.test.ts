@@ -55,7 +55,8 @@ test('a rank names its group and who is ahead, and needs five companies in the f
   const others = [...companies(paris, 900), ...companies(lyon, 20)];
   const density = findings([...others, ...companies(grenoble, 20)]).get('rank-density-1');
   assert.ok(density);
-  assert.match(sentenceOf(density, 'en'), /^Ranked 2nd of 16 .*, after Paris, .*“L”$/);
+  assert.match(sentenceOf(density, 'en'), /^Ranked 2nd of 16 large urban areas for \S+ per inhabitant$/);
+  assert.match(density.caption.en, /according to “L”$/);
   assert.equal(findings([...others, ...companies(grenoble, 4)]).size, 0);
   const ahead = [toulouse, nantes, '33063', '35238'].flatMap((code) => companies(code, 90));
   assert.equal(findings([...others, ...ahead, ...companies(grenoble, 5)]).size, 0);

@@ -48,14 +48,14 @@ function leaders(own: Area, others: readonly Area[], of: (area: Area) => number,
   ];
 }
 
-function rankSentence(comparison: Comparison, measure: Measure, rank: number, tied: number): Said {
+/** The caption names the list, so that the sentence fits a slide's title. */
+function rankSentence(comparison: Comparison, measure: Measure, tied: number): Said {
   const { isComposite, level, floor, list } = comparison;
   const isLarge = level === 'epci' && floor === 400_000 && !list.counts.invented;
   const group = isLarge
     ? { fr: 'grandes intercommunalités', en: 'large urban areas' }
     : groupName(comparison);
   const place = { fr: `{rank} rang${tied > 0 ? ' ex æquo' : ''}`, en: `${tied > 0 ? 'joint ' : ''}{rank}` };
-  const after = rank === 2 ? { fr: ', après {first},', en: ', after {first},' } : { fr: '', en: '' };
   const among = isComposite
     ? {
         fr: `Pris d’un bloc, au ${place.fr} face à {others}`,
@@ -70,8 +70,8 @@ function rankSentence(comparison: Comparison, measure: Measure, rank: number, ti
           en: ', but {without} without its top company',
         };
   return {
-    fr: `${among.fr} ${group.fr}${after.fr} pour ${measure.phrase.fr} la liste {list}${without.fr}`,
-    en: `${among.en} ${group.en}${after.en} for ${measure.phrase.en} the list {list}${without.en}`,
+    fr: `${among.fr} ${group.fr} pour ${measure.phrase.fr}${without.fr}`,
+    en: `${among.en} ${group.en} for ${measure.phrase.en}${without.en}`,
   };
 }
 
@@ -125,7 +125,7 @@ function rankFinding(comparison: Comparison, measure: Measure): Finding[] {
     {
       key: `rank-${measure.key}-${list.key}`,
       kind: 'rank',
-      sentence: rankSentence(comparison, measure, rank, tied),
+      sentence: rankSentence(comparison, measure, tied),
       values: {
         rank: rankText(rank),
         [isComposite ? 'others' : 'group']: count,
@@ -136,8 +136,8 @@ function rankFinding(comparison: Comparison, measure: Measure): Finding[] {
       },
       claim: `${rank} ${tied} ${without} ${comparison.floor} ${ahead.slice(0, 3).map(({ code }) => code)}`,
       caption: {
-        fr: `${measure.name.fr}, ${isComposite ? 'face à' : 'parmi les'} ${count.fr} ${names.fr}${isCut ? '\u00a0: les six en tête, puis le territoire' : ''}`,
-        en: `${measure.name.en}, ${isComposite ? 'against' : 'among the'} ${count.en} ${names.en}${isCut ? ': the top six, then the territory' : ''}`,
+        fr: `${measure.name.fr}, ${isComposite ? 'face à' : 'parmi les'} ${count.fr} ${names.fr}, selon ${listName(comparison).fr}${isCut ? '\u00a0: les six en tête, puis le territoire' : ''}`,
+        en: `${measure.name.en}, ${isComposite ? 'against' : 'among the'} ${count.en} ${names.en}, according to ${listName(comparison).en}${isCut ? ': the top six, then the territory' : ''}`,
       },
       picture: {
         kind: 'bars',
@@ -222,18 +222,18 @@ function specialityFinding(comparison: Comparison, speciality: TagShare, positio
     kind: 'speciality',
     sentence: isConcentrated
       ? {
-          fr: `{sector}\u00a0: {count} des {total} ${many.fr} que la liste {list} localise en France sont ici`,
-          en: `{sector}: {count} of the {total} ${many.en} that the list {list} locates in France are here`,
+          fr: `{sector}\u00a0: {count} des {total} ${many.fr} recensées en France sont ici`,
+          en: `{sector}: {count} of the {total} ${many.en} listed in France are here`,
         }
       : {
-          fr: `{sector}\u00a0: la liste {list} y classe {count} ${many.fr} d’ici, soit {share}, contre {national} en France`,
-          en: `{sector}: the list {list} gives this tag to {count} local ${many.en}, or {share}, against {national} in France`,
+          fr: `{sector}\u00a0: {share} des ${many.fr} recensées ici, contre {national} en France`,
+          en: `{sector}: {share} of the ${many.en} listed here, against {national} in France`,
         },
     values,
     claim: `${Math.floor((10 * count) / own.tally.companies)} ${Math.floor((10 * count) / total)} ${Math.floor(ratio)}`,
     caption: {
-      fr: `${values.count.fr} des ${values.companies.fr} ${many.fr} du territoire dans la liste, soit ${values.ratio.fr} fois la part de ce secteur dans toute la liste`,
-      en: `${values.count.en} of the territory’s ${values.companies.en} ${many.en} in the list, or ${values.ratio.en} times this sector’s share of the whole list`,
+      fr: `${values.count.fr} des ${values.companies.fr} ${many.fr} du territoire dans ${values.list.fr}, soit ${values.ratio.fr} fois la part de ce secteur dans toute la liste`,
+      en: `${values.count.en} of the territory’s ${values.companies.en} ${many.en} in ${values.list.en}, or ${values.ratio.en} times this sector’s share of the whole list`,
     },
     ...(isConcentrated ? { picture: { kind: 'dots', count, total } } : shareBars(comparison, speciality)),
     caveat: joined(
@@ -284,14 +284,15 @@ function growthFinding(comparison: Comparison): Finding[] {
       key: `growth-${list.key}`,
       kind: 'growth',
       sentence: {
-        fr: `De {before} à {after} ${many.fr} d’ici dans la liste {list}, entre ses versions ({first} et {last})`,
-        en: `From {before} to {after} local ${many.en} in the list {list}, between its {first} and {last} versions`,
+        fr: `De {before} à {after} ${many.fr} recensées ici, entre {first} et {last}`,
+        en: `From {before} to {after} ${many.en} listed here, between {first} and {last}`,
       },
       values,
       claim: `${earlier.day} ${list.day} ${Math.floor((10 * after) / before)}`,
-      caption: inBoth(
-        (lang) => `${name[lang]}, ${lang === 'fr' ? 'dans le territoire' : 'in the territory'}`,
-      ),
+      caption: {
+        fr: `${name.fr} ${values.list.fr} dans le territoire, selon sa version`,
+        en: `${name.en} ${values.list.en} in the territory, by version`,
+      },
       picture: { kind: 'columns', items },
       caveat: joined(list.counts.invented ? benchmarkWords.invented : null, {
         fr: `Toute la liste passe de ${numberText(allBefore).fr} à ${numberText(allAfter).fr}. Une entrée dans la liste n’est pas toujours une création.`,

@@ -48,7 +48,7 @@ function fundsMeasures(period: string): Measure[] {
     return {
       key: `funds-${period}${isPerInhabitant ? '-density' : ''}`,
       name: { fr: `Fonds ${fr}`, en: `Funds ${en}` },
-      phrase: { fr: `les fonds ${fr}, selon`, en: `funds ${en}, according to` },
+      phrase: { fr: `les fonds ${fr}`, en: `funds ${en}` },
       isPerInhabitant,
       period,
       of: ({ tally, population }) => (tally.raised[period]?.cents ?? 0) / (isPerInhabitant ? population : 1),
@@ -63,7 +63,7 @@ export function measuresOf(comparison: Comparison): Measure[] {
     {
       key: 'density',
       name: { fr: `${name.fr} pour 100\u202f000 habitants`, en: `${name.en} per 100,000 inhabitants` },
-      phrase: { fr: `le nombre ${of} par habitant, dans`, en: `${many.en} per inhabitant in` },
+      phrase: { fr: `les ${many.fr} par habitant`, en: `${many.en} per inhabitant` },
       isPerInhabitant: true,
       of: ({ tally, population }) => (100_000 * tally.companies) / population,
       text: densityText,
@@ -71,7 +71,7 @@ export function measuresOf(comparison: Comparison): Measure[] {
     {
       key: 'companies',
       name,
-      phrase: { fr: `le nombre ${of} dans`, en: `the number of ${many.en} in` },
+      phrase: { fr: `le nombre ${of}`, en: `the number of ${many.en}` },
       isPerInhabitant: false,
       of: ({ tally }) => tally.companies,
       text: numberText,

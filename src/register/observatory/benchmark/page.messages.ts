@@ -15,8 +15,8 @@ export const comparisonWords = {
     en: 'Its source has no address or licence, so its comparisons and its tags stay with the team.',
   },
   cite: {
-    fr: 'Cette liste est publique : l’importer en citant sa source',
-    en: 'This list is public: import it and cite its source',
+    fr: 'Cette liste est publique : citer sa source',
+    en: 'This list is public: cite its source',
   },
   see: { fr: 'Voir la comparaison', en: 'See the comparison' },
   none: { fr: 'Pas encore de comparaison', en: 'Nothing to compare yet' },

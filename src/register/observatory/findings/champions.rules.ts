@@ -15,7 +15,14 @@ export interface CompanyValue {
   readonly isChampion: boolean;
   /** Cents or jobs. Null if it is unknown, or is not public. */
   readonly value: number | null;
+  /** It is a total of funds that a source stated. */
+  readonly isStated?: boolean;
 }
+
+export const statedTotalCaveat: Said = {
+  fr: 'Les totaux déclarés peuvent inclure des prêts et des subventions.',
+  en: 'Stated totals may include loans and grants.',
+};
 
 const topics = {
   funds: {
@@ -25,8 +32,8 @@ const topics = {
     caption: { fr: 'Fonds levés depuis la création', en: 'Funds raised since founding' },
     sum: { fr: 'de ces fonds', en: 'these funds' },
     definition: {
-      fr: 'Total public des fonds levés par chaque entreprise en activité qui a son siège dans le territoire. Un total déclaré par une source peut comprendre des prêts et des subventions.',
-      en: 'The public total raised by each active company that is based in the territory. A total stated by a source may include loans and grants.',
+      fr: 'Total public des fonds levés par chaque entreprise en activité qui a son siège dans le territoire.',
+      en: 'The public total raised by each active company that is based in the territory.',
     },
   },
   jobs: {
@@ -118,6 +125,7 @@ export function championsFinding(
         largestPartCaveat([...own, ...others], sum) ??
           largestPartCaveat(own, { fr: 'de leur total', en: 'their total' }),
         known < companies.length && coverage,
+        companies.some((one) => one.isStated) && statedTotalCaveat,
       ),
       note: directoryNote(
         counted,

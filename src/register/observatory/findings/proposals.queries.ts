@@ -89,11 +89,13 @@ async function championsFindings(
   const raised = new Map(
     funding.companies.map(({ id, cents }) => [id, cents === null ? null : Number(cents)]),
   );
+  const stated = new Set(funding.companies.filter((one) => one.isStated).map(({ id }) => id));
   const funds = companies
     .filter(({ standing }) => isBasedHere(standing))
     .map(({ organisation: { id, slug } }) => ({
       isChampion: slugs.has(slug),
       value: raised.get(id) ?? null,
+      isStated: stated.has(id),
     }));
   const jobs = companies.map(({ organisation, jobs: figure }) => ({
     isChampion: slugs.has(organisation.slug),

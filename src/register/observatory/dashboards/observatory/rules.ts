@@ -3,6 +3,7 @@ import { sumCents } from '#kit/base/money.ts';
 import { isClosedOn } from '#register/actors/core/closure.rules.ts';
 import type { RelationType } from '#register/actors/core/vocabulary.rules.ts';
 import { type FactsByType, isYearTotal } from '#register/actors/figures/data/fact.rules.ts';
+import { type FactsWithWords, raisedToDate } from '#register/actors/figures/data/figures.rules.ts';
 import { totalRaised } from '#register/actors/figures/data/summary.rules.ts';
 import {
   countsAsCompany,
@@ -61,6 +62,8 @@ interface FundedCompany {
   readonly id: string;
   /** Null if no amount is known. */
   readonly cents: bigint | null;
+  /** A source stated its total. */
+  readonly isStated: boolean;
   /** Its age in years at each round, the first round first. */
   readonly ages: readonly number[];
   /** Its age is known, and nothing shows a round before its earliest known one. */
@@ -158,7 +161,7 @@ function readLinks(
 
 function fundedCompany(
   { id, foundedOn }: MeasuredActor,
-  facts: FactsByType | undefined,
+  facts: FactsWithWords | undefined,
   day: string,
 ): FundedCompany | null {
   if (!facts) return null;
@@ -167,10 +170,13 @@ function fundedCompany(
   const cents = totalRaised(facts, day).euroCents || null;
   if (cents === null && rounds.length === 0) return null;
   const ages = foundedOn === null ? [] : rounds.map(({ date }) => yearOf(date) - yearOf(foundedOn));
-  if (ages.length === 0 || ages.some((age) => age < 0)) return { id, cents, ages: [], hasFirstRound: false };
+  const isStated = facts[raisedToDate] !== undefined;
+  if (ages.length === 0 || ages.some((age) => age < 0))
+    return { id, cents, isStated, ages: [], hasFirstRound: false };
   return {
     id,
     cents,
+    isStated,
     ages: ages.sort((a, b) => a - b),
     hasFirstRound: startsAtFirstRound(facts, rounds, day),
   };

@@ -1,0 +1,85 @@
+// What each answer of a dossier is about, from the words of its question.
+import { foldedText } from '#kit/base/text.ts';
+import { markdownTree } from '#kit/formats/markdown-tree.ts';
+import { withoutLiteralMarks } from '#kit/formats/plain-text.ts';
+import { richParts } from '#kit/formats/rich-text.ts';
+import { type CallContent, repeatsItsName } from './call-content.rules.ts';
+import type { Frozen } from './deposit-content.rules.ts';
+
+const subjects = [
+  ['figures', /masse critique|chiffre/],
+  ['governance', /gouvernance|pilot|direct(eur|ion)/],
+  ['budget', /budget|moyens|financement|ressources|solidite/],
+  ['champions', /champion|croissance|entrepreneur|accelerat/],
+  ['landscape', /variete|densite|ecosysteme|atout|filiere/],
+  ['supporters', /soutien|partenai|mobilis/],
+  ['project', /projet|strategie|(?<!principes du )programm|batiment|achat|experiment|lieux/],
+] as const;
+
+export type Subject = (typeof subjects)[number][0];
+
+export interface AnswerOnSubjects {
+  readonly heading: string;
+  /** The likeliest first. */
+  readonly subjects: readonly Subject[];
+  readonly text: string;
+  readonly rich: Frozen['answers'][number]['rich'];
+}
+
+/** The answers that are written, in the call's order. */
+export function answersOnSubjects(call: CallContent, answers: Frozen['answers']): AnswerOnSubjects[] {
+  const about = (words: string): Subject[] =>
+    subjects.filter(([, one]) => one.test(foldedText(words).replaceAll('-', ' '))).map(([name]) => name);
+  return call.criteria.flatMap((criterion) =>
+    criterion.questions.flatMap(({ key, ask }) => {
+      const { answer, rich } = answers.find((one) => one.question === key) ?? {};
+      if (!answer || !('given' in answer)) return [];
+      const heading = repeatsItsName(criterion) ? criterion.name.fr : ask.fr;
+      return {
+        heading,
+        subjects: [key, heading, criterion.name.fr].flatMap(about),
+        text: answer.given,
+        rich,
+      };
+    }),
+  );
+}
+
+/** The paragraphs of the first answer on a subject, without its headings, lists, tables and data. */
+export function proseOn(answers: readonly AnswerOnSubjects[], ...wanted: readonly Subject[]): string[] {
+  const { text = '', rich } = answers.find(({ subjects: [first] }) => first && wanted.includes(first)) ?? {};
+  const parts = rich
+    ? richParts(rich.text).flatMap((part) => (part.kind === 'text' ? part.source : []))
+    : [text];
+  return parts
+    .flatMap((part) => markdownTree(part))
+    .flatMap((node) =>
+      node.kind === 'paragraph' ? withoutLiteralMarks(node.runs.map((run) => run.text).join('')) : [],
+    );
+}
+
+/** Whole sentences: one that only introduces a list is left out. */
+export function sentencesOf(paragraph: string): string[] {
+  return paragraph
+    .replace(/[ \n]+/g, ' ')
+    .split(/(?<=(?<!(?<!\p{L})(?:\p{Lu}|Mme|MM|Dr|Pr|St|cf|ex))[.!?]) (?=\p{Lu})/u)
+    .map((one) => one.trim())
+    .filter((one) => /[^:]$/.test(one));
+}
+
+const openingMax = 320;
+
+/** Stands for a summary that was not written: the first sentences on the territory, then on the project. */
+export function openingSentences(call: CallContent, given: Frozen['answers']): string {
+  const answers = answersOnSubjects(call, given);
+  const found = [proseOn(answers, 'figures', 'landscape'), proseOn(answers, 'project')];
+  const first = proseOn(
+    answers.map((one) => ({ ...one, subjects: ['project'] })),
+    'project',
+  );
+  return (found.flat().length > 0 ? found : [first])
+    .flatMap(([paragraph = '']) =>
+      sentencesOf(paragraph).filter((_, at, all) => all.slice(0, at + 1).join(' ').length <= openingMax),
+    )
+    .join(' ');
+}
