@@ -4,7 +4,7 @@ import { ImageRun, Paragraph, Table, TableCell, TableRow } from 'docx';
 import type { MarkdownNode } from '../formats/markdown-tree.ts';
 import { markdownTree } from '../formats/markdown-tree.ts';
 import type { Picture } from './brochure.ts';
-import { drawingCards, drawnBlock, isDrawing, notedCaption, rankingLines } from './docx-drawings.ts';
+import { compactBlock, drawingCards, drawnBlock, isDrawing, notedCaption } from './docx-drawings.ts';
 import {
   type DocxBlock,
   type DocxNode,
@@ -55,7 +55,7 @@ function firstPageBlocks({ firstPage }: Dossier): DocxBlock[] {
     { kind: 'paragraph', text: lead, muted: true },
     { kind: 'paragraph', ...summary },
     ...blocks.flatMap((block) => {
-      if (!isDrawing(block)) return docxBlocks(block, true);
+      if (!isDrawing(block)) return docxBlocks(block, compactBlock(block.content));
       return block === drawings[0] ? drawingCards(drawings) : [];
     }),
   ];
@@ -89,7 +89,7 @@ function nestedTextBlock(node: MarkdownNode): DocxBlock {
   return textBlock(inList(node));
 }
 
-function docxBlocks(block: DossierBlock, isFirstPage = false): DocxBlock[] {
+function docxBlocks(block: DossierBlock, compact: DocxBlock | null = null): DocxBlock[] {
   switch (block.kind) {
     case 'writtenText':
       return markdownTree(block.text, block.reading).map(textBlock);
@@ -108,9 +108,7 @@ function docxBlocks(block: DossierBlock, isFirstPage = false): DocxBlock[] {
       return [
         ...titleBlocks(block.title),
         ...captionBlocks(block),
-        ...(isFirstPage && block.content.kind === 'ranking'
-          ? [rankingLines(block.content)]
-          : contentBlocks(block.content)),
+        ...(compact ? [compact] : contentBlocks(block.content)),
         { kind: 'paragraph', text: block.source, muted: true },
       ];
     case 'numberedNotes':

@@ -2,7 +2,7 @@
 import { type Paragraph, Table, TableBorders, TableCell, TableRow } from 'docx';
 import type { DocumentColours } from './document-colours.ts';
 import { type DocxBlock, paragraph, small, textWidth } from './docx-layout.ts';
-import type { DataBlock, Drawing, Ranking } from './dossier.ts';
+import type { DataBlock, DataContent, Drawing, Ranking } from './dossier.ts';
 import { barLengths, barText } from './pdf-document.ts';
 
 /** In twentieths of a point. */
@@ -101,16 +101,23 @@ export function drawingCards(blocks: readonly DrawingBlock[]): DocxBlock {
   return { kind: 'parts', make };
 }
 
-/** One line for each company, so that a first page holds them. */
-export function rankingLines({ items }: Ranking): DocxBlock {
-  const cell = (text: string, look: Parameters<typeof paragraph>[2]): TableCell =>
-    new TableCell({ verticalAlign: 'center', children: [paragraph(text, { spacing: { after: 30 } }, look)] });
-  const rows = items.map(({ name, detail, figures }, rank) => {
-    const values = figures.map(({ label, value }) => `${value} (${label})`).join(' · ');
-    const title = cell(values ? `${rank + 1}. ${name}` : name, { size: 19, bold: true });
-    return new TableRow({ children: [title, cell(detail, small), cell(values, { size: 16 })] });
+/** One line for each company or figure, so that a first page holds them. Null for other contents. */
+export function compactBlock(content: DataContent): DocxBlock | null {
+  if (content.kind !== 'ranking' && content.kind !== 'figures') return null;
+  const lines = content.items.map((one, rank) => {
+    if (!('figures' in one)) return [one.value, one.label, one.note];
+    const values = one.figures.map(({ label, value }) => `${value} (${label})`).join(' · ');
+    return [values ? `${rank + 1}. ${one.name}` : one.name, one.detail, values];
   });
-  const columnWidths = [0.28, 0.28, 0.44].map((share) => Math.floor(share * textWidth));
+  const cell = (text: string, at: number): TableCell => {
+    const look = at === 0 ? { size: 19, bold: true } : { size: 16 };
+    return new TableCell({
+      verticalAlign: 'center',
+      children: [paragraph(text, { spacing: { after: 30 } }, look)],
+    });
+  };
+  const rows = lines.map((line) => new TableRow({ children: line.map(cell) }));
+  const columnWidths = [0.27, 0.27, 0.46].map((share) => Math.floor(share * textWidth));
   const table = { borders: TableBorders.NONE, layout: 'fixed', columnWidths, rows } as const;
   return { kind: 'parts', make: () => [new Table({ ...table, width: { size: textWidth, type: 'dxa' } })] };
 }

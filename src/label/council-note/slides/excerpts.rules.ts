@@ -4,7 +4,7 @@ import { type AnswerOnSubjects, proseOn, sentencesOf } from '../../model/answer-
 import type { Proposal } from './proposals.rules.ts';
 
 const topics = { project: 'Le projet', governance: 'La gouvernance', budget: 'Le budget' } as const;
-const [titleMax, sentenceMax, sentencesMax] = [110, 190, 3];
+const [titleMax, sentenceMax, sentencesMax] = [130, 190, 3];
 
 /** An amount, a share, an area, or a count with its noun. A year, a day and a duration are none. */
 const quantity =
@@ -13,10 +13,11 @@ const quantity =
 /** Out of its paragraph, it would not say what it is about. */
 const dependent = /^(?:Ils?|Elles?|Ce(?:la|ci|t|tte|s)?|Cel(?:ui|les?)|Ceux|Chacune?|Leurs?)[ -]/;
 
-/** An answer's first sentence is the claim. Under it come its sentences with a figure, or else the next ones. None is cut. */
+/** An answer's first sentence is the claim. Under it come its sentences with a figure, or else its paragraphs' first ones, or the next ones. None is cut. */
 export function excerptProposals(answers: readonly AnswerOnSubjects[]): Proposal[] {
   return (['project', 'governance', 'budget'] as const).flatMap((key) => {
-    const [first = '', ...next] = proseOn(answers, key).flatMap(sentencesOf);
+    const paragraphs = proseOn(answers, key).map(sentencesOf);
+    const [first = '', ...next] = paragraphs.flat();
     const isClaim = first.length <= titleMax;
     const rest = (isClaim ? next : [first, ...next]).filter(
       (one) => one.length <= sentenceMax && !dependent.test(one),
@@ -26,14 +27,19 @@ export function excerptProposals(answers: readonly AnswerOnSubjects[]): Proposal
       const label = quantity.exec(note)?.[0];
       return label ? { label: label.replace(/^\p{L}/u, (one) => one.toUpperCase()), note, names: [] } : [];
     });
+    const leads = rest.filter((one) => paragraphs.some(([lead]) => lead === one));
     const words = {
       title: isClaim ? first.replace(/\.$/, '') : topics[key],
       source: `${topics[key]}\u00a0: extraits du dossier de candidature.`,
     };
     const slide: Slide =
-      counted.length > 1
+      counted.length > 1 && counted.some(({ label }) => /\d/.test(label))
         ? { ...words, kind: 'bands', items: counted.slice(0, sentencesMax) }
-        : { ...words, kind: 'points', items: rest.slice(0, sentencesMax) };
+        : {
+            ...words,
+            kind: 'points',
+            items: (leads.length >= sentencesMax ? leads : rest).slice(0, sentencesMax),
+          };
     return { key, slides: [slide], minutes: 1, notes: [], isExcerpt: true, topic: topics[key] };
   });
 }

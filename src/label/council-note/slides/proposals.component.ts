@@ -139,6 +139,7 @@ async function landscapeProposal(
       minutes: 2,
       notes: [leaders.boxes.join('\n')],
       isFinding: chain !== undefined,
+      ...(!chain?.caveat && { topic: 'Le territoire' }),
     },
   ];
 }

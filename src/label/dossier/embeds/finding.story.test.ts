@@ -33,5 +33,5 @@ story('a dossier takes a kept finding, and a filed version keeps its copy', asyn
   const both = new RegExp(`${sentence}.*${caption}`, 's');
   assert.match(pdfText(await lead.download(`${file}/depots/1/dossier.pdf`)), both);
   const docx = unzipSync(await lead.download(`${file}/depots/1/dossier.docx`));
-  assert.match(strFromU8(docx['word/document.xml']), new RegExp(`${sentence}.*<w:drawing>.*${caption}`, 's'));
+  assert.match(strFromU8(docx['word/document.xml']), both);
 });
