@@ -57,6 +57,7 @@ export function showPicture(picture: Exclude<View, 'list'>): Screen {
       counts.total,
       formatNumber(counts.total, lang),
     );
+    const isCountInTitle = picture === 'landscape' && countFilters(filters) === 0;
     return viewPage(visit, {
       ...{ view: picture, request, counts, extra: drawing.extra },
       title: drawing.title,
@@ -65,7 +66,7 @@ export function showPicture(picture: Exclude<View, 'list'>): Screen {
         <>
           <header class="view-head">
             <ViewTitle visit={visit} text={drawing.title} />
-            <p class="results-count">{drawing.said ?? said}</p>
+            {!isCountInTitle && <p class="results-count">{drawing.said ?? said}</p>}
             {counts.total > 0 && drawing.tools}
           </header>
           <ListNotices notices={notices} lang={lang} more={drawing.notices} />

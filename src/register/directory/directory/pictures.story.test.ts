@@ -23,7 +23,11 @@ async function rows(world: World, path: string): Promise<Record<string, string>[
 }
 
 const countOf = (page: SeenPage) =>
-  Number(/\d+/.exec(page.root.querySelector('.results-count')?.text ?? '')?.[0]);
+  Number(
+    /\d+/.exec(
+      (page.root.querySelector('.results-count') ?? page.root.querySelector('.view-head'))?.text ?? '',
+    )?.[0],
+  );
 const sum = (values: readonly (string | undefined)[]) =>
   values.reduce((total, one) => total + Number(one), 0);
 

@@ -20,7 +20,7 @@ export interface Canvas {
 
 export const canvasSizes = {
   wide: { width: 1240, heightMax: 1500 },
-  narrow: { width: 356, heightMax: 3600 },
+  narrow: { width: 320, heightMax: 3600 },
   print: { width: 1240, heightMax: 1560 },
   document: { width: 860, heightMax: 1050 },
 } as const;
