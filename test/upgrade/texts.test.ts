@@ -135,50 +135,47 @@ function lastDeposit(texts: readonly TypedText[]): string {
   return texts.findLast(({ kind }) => kind === 'answer')?.path ?? '';
 }
 
-for (const release of ['2431bf4', 'bd009a60', ...markdownReleases])
-  test(`after ${release}, texts read as typed on pages, in documents and once saved again`, async (t) => {
-    const snapshot = readSnapshot(fixture(`${release}-texts.json.br`));
-    const { texts = [] } = snapshot;
-    const world = await upgraded(snapshot, filesFolder());
-    t.after(() => world.source.close());
-    assert.deepEqual(await lostRows(world.source, snapshot), []);
-    await assertAllShown(world, snapshot);
-    // Since 0.7, the form's first button saved the post as a draft: it must stay out of the feed.
-    const posts = texts.filter(
-      (one) =>
-        one.kind === 'post' && !['7153cd828', 'dca61ab00', 'c2007be21', '88e26ce64'].includes(one.release),
-    );
-    await assertExcerpts(world.visitor(), posts);
+async function assertTextsKept(world: World, snapshot: Snapshot): Promise<void> {
+  const { texts = [] } = snapshot;
+  await assertAllShown(world, snapshot);
+  // Since 0.7, the form's first button saved the post as a draft: it must stay out of the feed.
+  const posts = texts.filter(
+    (one) =>
+      one.kind === 'post' && !['7153cd828', 'dca61ab00', 'c2007be21', '88e26ce64'].includes(one.release),
+  );
+  await assertExcerpts(world.visitor(), posts);
 
-    world.at(new Date(world.ctx.now().getTime() + 60_000).toISOString());
-    const lead = await signIn(world, 'territory-lead@exemple.invalid');
-    const clerk = await signIn(world, 'council-secretariat@exemple.invalid');
-    const deposit = lastDeposit(texts);
-    const plainAnswers = texts.filter(
-      (one) => one.path === deposit && !markdownReleases.includes(one.release),
-    ).length;
-    const docx = unzipSync(await bytesOf(lead, `${deposit}/dossier.docx`))['word/document.xml'];
-    assert.equal(timesIn(parse(strFromU8(docx ?? new Uint8Array())).text), plainAnswers);
-    const exported = JSON.parse((await lead.get(`${deposit}?format=json`)).body);
-    assert.equal(sha256(canonicalJson(exported.content)), exported.sha256);
-    if (canReadPdf()) {
-      assert.ok(timesIn(pdfText(await bytesOf(lead, `${deposit}/dossier.pdf`))) > 0);
-      for (const { path, release } of texts.filter(({ kind }) => kind === 'note')) {
-        const times = timesIn(pdfText(await bytesOf(clerk, `${path}/convocation.pdf`)));
-        assert.equal(times, markdownReleases.includes(release) ? 0 : 1, path);
-      }
+  world.at(new Date(world.ctx.now().getTime() + 60_000).toISOString());
+  const lead = await signIn(world, 'territory-lead@exemple.invalid');
+  const clerk = await signIn(world, 'council-secretariat@exemple.invalid');
+  const deposit = lastDeposit(texts);
+  const plainAnswers = texts.filter(
+    (one) => one.path === deposit && !markdownReleases.includes(one.release),
+  ).length;
+  const docx = unzipSync(await bytesOf(lead, `${deposit}/dossier.docx`))['word/document.xml'];
+  assert.equal(timesIn(parse(strFromU8(docx ?? new Uint8Array())).text), plainAnswers);
+  const exported = JSON.parse((await lead.get(`${deposit}?format=json`)).body);
+  assert.equal(sha256(canonicalJson(exported.content)), exported.sha256);
+  if (canReadPdf()) {
+    assert.ok(timesIn(pdfText(await bytesOf(lead, `${deposit}/dossier.pdf`))) > 0);
+    for (const { path, release } of texts.filter(({ kind }) => kind === 'note')) {
+      const times = timesIn(pdfText(await bytesOf(clerk, `${path}/convocation.pdf`)));
+      assert.equal(times, markdownReleases.includes(release) ? 0 : 1, path);
     }
+  }
 
-    await assertSavedAgain(lead, clerk, texts);
-    assert.partialDeepStrictEqual(await verifyAll(world.ctx), { records: { intact: true } });
-  });
+  await assertSavedAgain(lead, clerk, texts);
+  assert.partialDeepStrictEqual(await verifyAll(world.ctx), { records: { intact: true } });
+}
 
-testBackup('bd009a60-texts', 'embedded', assertAllShown);
-testBackup('27228120-texts', 'server', assertAllShown);
-testBackup('b8768ae6-texts', 'server', assertAllShown);
-testBackup('d53429cc-texts', 'server', assertAllShown);
-testBackup('99730aa7-texts', 'server', assertAllShown);
-testBackup('7153cd828-texts', 'server', assertAllShown);
-testBackup('dca61ab00-texts', 'server', assertAllShown);
-testBackup('c2007be21-texts', 'server', assertAllShown);
-testBackup('88e26ce64-texts', 'server', assertAllShown);
+// That release had no backup command.
+test('after 2431bf4, texts read as typed on pages, in documents and once saved again', async (t) => {
+  const snapshot = readSnapshot(fixture('2431bf4-texts.json.br'));
+  const world = await upgraded(snapshot, filesFolder());
+  t.after(() => world.source.close());
+  assert.deepEqual(await lostRows(world.source, snapshot), []);
+  await assertTextsKept(world, snapshot);
+});
+
+testBackup('bd009a60-texts', 'embedded', assertTextsKept);
+for (const release of markdownReleases) testBackup(`${release}-texts`, 'server', assertTextsKept);
