@@ -46,7 +46,7 @@ export const kinds: readonly Kind[] = [
   { name: 'checks', files: ['test/checks/*.test.ts'] },
   stories,
   embedded,
-  { name: 'upgrade', files: ['test/upgrade/*.test.ts'], split: true },
+  { name: 'upgrade', files: ['test/upgrade/*.test.ts'], server: 'optional', split: true },
   writeLeaks,
   { name: 'journey', files: ['test/journey/*.test.ts'], apart: true, browser: true },
   { name: 'first-journey', files: ['test/browser/journey.test.ts'], apart: true, browser: true },

@@ -1,3 +1,3 @@
 import { testPeople } from './people-checks.ts';
 
-for (const rank of [1, 2, 3, 4, 5]) testPeople(`7153cd828-people-${rank}`);
+await testPeople('7153cd828', 5);

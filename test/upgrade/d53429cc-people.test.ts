@@ -1,3 +1,3 @@
 import { testPeople } from './people-checks.ts';
 
-for (const rank of [1, 2, 3, 4, 5, 6]) testPeople(`d53429cc-people-${rank}`);
+await testPeople('d53429cc', 6);

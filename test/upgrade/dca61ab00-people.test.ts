@@ -1,3 +1,3 @@
 import { testPeople } from './people-checks.ts';
 
-for (const rank of [1, 2, 3, 4, 5, 6]) testPeople(`dca61ab00-people-${rank}`);
+await testPeople('dca61ab00', 6);
