@@ -14,6 +14,13 @@ export interface Crawl {
   readonly problems: string[];
 }
 
+interface Options {
+  readonly perShape?: number;
+  readonly english?: boolean;
+  readonly ownText?: RegExp;
+  readonly skipped?: ReadonlySet<string>;
+}
+
 interface Link {
   readonly path: string;
   /** Where it was found, and under which text. */
@@ -38,12 +45,12 @@ const patterns = routes
 /**
  * Follows the site's links from the home page and the workspace, in French and, by default, English. It requests at most `perShape`
  * addresses of one language, route and set of query parameters. `ownText` matches what users entered themselves and
- * would pass for the example's, such as a year in an imported file.
+ * would pass for the example's, such as a year in an imported file. `skipped` are addresses that need no second reading.
  */
 export async function crawl(
   name: string,
   fetchPage: FetchPage,
-  { perShape = 2, english = true, ownText }: { perShape?: number; english?: boolean; ownText?: RegExp } = {},
+  { perShape = 2, english = true, ownText, skipped }: Options = {},
 ): Promise<Crawl> {
   const queue: Link[] = [];
   const shapes = new Map<string, Set<string>>();
@@ -58,7 +65,7 @@ export async function crawl(
     const known = shapes.get(shape) ?? new Set<string>();
     if (known.has(path) || known.size >= perShape) return;
     shapes.set(shape, known.add(path));
-    queue.push({ path, origin });
+    if (!skipped?.has(path)) queue.push({ path, origin });
   };
   for (const path of ['/', '/mon-espace', '/en', '/en/mon-espace']) enqueue(path, '/', 'the start');
   const problems: string[] = [];

@@ -155,7 +155,7 @@ test('a visitor follows that label from source to euro, and checks it away from 
 
 test('no role finds a dead link or text from the example on that instance', async () => {
   const anna = await journey.user('Anna');
-  const readers = [anna, await journey.user('Bruno'), await journey.user('Visitor')];
+  const readers = [await journey.user('Visitor'), anna, await journey.user('Bruno')];
   for (const role of roles.filter((one) => !isCompanyRole(one))) {
     const email = `${role}@example.org`;
     await anna.follow('Mon espace', 'Inviter une personne');
@@ -172,15 +172,20 @@ test('no role finds a dead link or text from the example on that instance', asyn
   }
   const problems: string[] = [];
   let requests = 0;
+  // A public file has no link that depends on its reader: the visitor, Anna and Bruno read it for all.
+  const publicFiles = new Set<string>();
   for (const { name, window } of readers) {
     // The imported file has a column of years, which its list of refused rows repeats.
     const found = await crawl(name, window.fetch, {
       perShape: name === 'Anna' ? 2 : 1,
       english: users.has(name),
+      skipped: users.has(name) ? undefined : publicFiles,
       ownText:
         /,2014,|"col_\d+":"2014"|concours : 2014| 2014 (?=création|en émergence)|en juin 2014|Poool\/FrenchTech/,
     });
     assert.ok(found.visited.length > 100, `${name} reached ${found.visited.length} addresses`);
+    if (name === 'Visitor')
+      for (const path of found.visited) if (/^[^?]*\.\w+(\?|$)/.test(path)) publicFiles.add(path);
     problems.push(...found.problems);
     requests += found.visited.length;
   }
