@@ -156,6 +156,31 @@ test('a backup taken while serving restores into the embedded database, with equ
   );
 });
 
+async function dumpAndRepair(t: TestContext, url: string): Promise<void> {
+  const major = (version: unknown): number => Number(/\d+/.exec(String(version))?.[0]);
+  if (major(spawnSync('pg_dump', ['--version']).stdout) !== major(server?.version))
+    return t.skip('no pg_dump of the server’s version here');
+  const [copy, repaired] = [await serverDatabase(t), await serverDatabase(t)];
+  execFileSync('pg_dump', ['--format=custom', `--file=${at('totem.dump')}`, url]);
+  execFileSync('pg_restore', ['--no-owner', '--exit-on-error', `--dbname=${copy.url}`, at('totem.dump')]);
+  assert.partialDeepStrictEqual(await done(['verify'], at('server'), copy.url), {
+    definitions: { intact: true },
+  });
+
+  await select(
+    copy.source,
+    'create or replace view register.standing_company_fact as table register.company_fact',
+  );
+  assert.partialDeepStrictEqual(await totem(['verify'], at('server'), copy.url), {
+    code: 1,
+    intact: false,
+    definitions: { faults: [{ fault: 'CHANGED', kind: 'view', name: 'register.standing_company_fact' }] },
+  });
+  await done(['backup', '--out', at('altered.tar.gz')], at('server'), copy.url);
+  await done(['restore', at('altered.tar.gz')], at('server'), repaired.url);
+  await done(['verify'], at('server'), repaired.url);
+}
+
 test('the same backup restores into a server, whose own backup holds the same rows', async (t) => {
   if (!server) return t.skip('no PostgreSQL server here');
   const { url, source } = await serverDatabase(t);
@@ -190,33 +215,10 @@ test('the same backup restores into a server, whose own backup holds the same ro
     );
     assert.ok(readFileSync(at('second.tar.gz')).equals(before) && existsSync(at('second.tar.gz.incomplete')));
   });
-});
-
-test('pg_dump and pg_restore raise no alarm; a replaced view does, and a backup and restore repairs it', async (t) => {
-  if (!server) return t.skip('no PostgreSQL server here');
-  const major = (version: unknown): number => Number(/\d+/.exec(String(version))?.[0]);
-  if (major(spawnSync('pg_dump', ['--version']).stdout) !== major(server.version))
-    return t.skip('no pg_dump of the server’s version here');
-  const [first, copy, repaired] = [await serverDatabase(t), await serverDatabase(t), await serverDatabase(t)];
-  await done(['restore', backup], at('dumped'), first.url);
-  execFileSync('pg_dump', ['--format=custom', `--file=${at('totem.dump')}`, first.url]);
-  execFileSync('pg_restore', ['--no-owner', '--exit-on-error', `--dbname=${copy.url}`, at('totem.dump')]);
-  assert.partialDeepStrictEqual(await done(['verify'], at('dumped'), copy.url), {
-    definitions: { intact: true },
-  });
-
-  await select(
-    copy.source,
-    'create or replace view register.standing_company_fact as table register.company_fact',
+  await t.test(
+    'pg_dump and pg_restore raise no alarm; a replaced view does, and a backup and restore repairs it',
+    (own) => dumpAndRepair(own, url),
   );
-  assert.partialDeepStrictEqual(await totem(['verify'], at('dumped'), copy.url), {
-    code: 1,
-    intact: false,
-    definitions: { faults: [{ fault: 'CHANGED', kind: 'view', name: 'register.standing_company_fact' }] },
-  });
-  await done(['backup', '--out', at('altered.tar.gz')], at('dumped'), copy.url);
-  await done(['restore', at('altered.tar.gz')], at('dumped'), repaired.url);
-  await done(['verify'], at('dumped'), repaired.url);
 });
 
 test('a truncated, altered, newer or foreign file is refused, and nothing is written', async (t) => {
