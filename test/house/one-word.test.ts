@@ -66,7 +66,7 @@ const rules: readonly Rule[] = [
     dropped: /enveloppe/i,
     instead: 'fonds',
   },
-  { files: /^(src|docs)/, lang: 'fr', dropped: /sourcé/, instead: 'source directe' },
+  { files: /^(src|docs)/, lang: 'fr', dropped: /sourcé/, instead: 'lu dans la source' },
 ];
 
 /** Issued documents keep their words. */

@@ -223,10 +223,10 @@ story(
       Présents: '101',
     });
     assert.equal(done.path, address);
-    assert.match(done.text, /Présents 101 source directe/);
+    assert.match(done.text, /Présents 101 lu dans la source/);
     assert.match(done.text, /11 juillet 2014/);
     assert.match(done.text, /Version 2 : Procès-verbal retrouvé/);
-    assert.match(done.text, /Présents Avant : non connu non établi Maintenant : 101 source directe/);
+    assert.match(done.text, /Présents Avant : non connu non établi Maintenant : 101 lu dans la source/);
     // Nothing is deduced from it: the votes for stay unknown.
     assert.match(done.text, /non connu P Pour/);
     assert.match(done.text, /Procès-verbal \(essai\)/);

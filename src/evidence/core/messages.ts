@@ -5,8 +5,8 @@ export const evidenceWords = {
   I: { fr: 'déduit, avec explication', en: 'inferred, with an explanation' },
   '?': { fr: 'non établi', en: 'not established' },
   badges: {
-    fr: { S: 'source directe', P: 'rapporté', I: 'déduit', '?': 'non établi' },
-    en: { S: 'direct source', P: 'reported', I: 'inferred', '?': 'not established' },
+    fr: { S: 'lu dans la source', P: 'rapporté', I: 'déduit', '?': 'non établi' },
+    en: { S: 'stated in the source', P: 'reported', I: 'inferred', '?': 'not established' },
   },
   showMarks: { fr: 'Afficher l’origine de chaque information', en: 'Show where each fact comes from' },
   marksKey: { fr: 'Légende des niveaux de fiabilité', en: 'Key to reliability levels' },

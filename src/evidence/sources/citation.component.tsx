@@ -31,7 +31,7 @@ export function MarksKey({ visit, isProof = false }: { visit: Visit; isProof?: b
           <span class="mark" data-mark={mark}>
             {w.badges[mark]}
           </span>{' '}
-          {w[mark] !== w.badges[mark] && w[mark]}
+          {(mark === 'P' || mark === 'I') && w[mark]}
         </li>
       ))}
     </ul>

@@ -10,7 +10,6 @@ import type { NoticeProps } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { FigureRow } from '#kit/ui/record/figure-row.tsx';
 import { personName } from '#people/public.ts';
-import { sessionConflicts } from '../candidatures/membership.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { lastLabelDay } from '../candidatures/shown-state.rules.ts';
 import { StandingNotice } from '../candidatures/status.component.tsx';
@@ -19,7 +18,10 @@ import { instructionWords } from '../core/office.messages.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { RulesCard, RulesTable } from '../dossier/governance/label-request.component.tsx';
 import { deskFrame } from '../examination/desk.component.tsx';
+import { takesReviews } from '../model/candidature-states.rules.ts';
 import { labelStates } from '../model/label-on.rules.ts';
+import { juryResultOf } from '../scoring/ranks.queries.ts';
+import { ScoresCard } from '../scoring/scores.component.tsx';
 import { ActLink, AppealList, DecisionNotified, notified } from './decision.component.tsx';
 import { outcomesFrom } from './decision.rules.ts';
 import { chainStepName, DecisionDraft, DraftSigning, draftAction, isUndisputed } from './draft.page.tsx';
@@ -30,7 +32,7 @@ import { letterPreview } from './letter.page.tsx';
 import { decisionWords, writeDecisionWords } from './messages.ts';
 import { Awaited, ownStepLink } from './next-step.page.tsx';
 import { chainFor, type Decision, type DecisionFile, presentText, writtenChains } from './queries.ts';
-import { cachedScore, type DecisionRecord, decisionRecord, listDecisionFiles } from './record.queries.ts';
+import { type DecisionRecord, decisionRecord, listDecisionFiles } from './record.queries.ts';
 import { LiftSuspension, suspensionEvent } from './suspension/page.tsx';
 import { outcomeNames as decidedNames } from './team.messages.ts';
 
@@ -162,10 +164,11 @@ export async function showDecision(visit: Visit): Promise<Response> {
   const record = await decisionRecord(ctx, candidature);
   const letter = await draftLetter(visit, candidature, draft);
   const asked = requestIn(candidature, record).chosen;
-  const advice = <AdviceCard visit={visit} record={record} isLabel={labelStates.includes(state)} />;
+  const isLabel = labelStates.includes(state);
+  const advice = <AdviceCard visit={visit} record={record} isLabel={isLabel} />;
   const awaited = line?.waits && 'step' in line.waits ? chainStepName(line.waits.step, lang) : null;
-  const score = await cachedScore(ctx, candidature.id);
-  const seesScore = score && !(await sessionConflicts(ctx, visit.viewer)).has(score.session);
+  const result = takesReviews(state) ? null : await juryResultOf(ctx, visit.viewer, slug);
+  const scores = result && result.mean !== null && <ScoresCard visit={visit} scores={result} />;
   // Until a draft is written, the committee's opinion is the only proposal.
   const opensOnAdvice = state === 'advised' && !draft;
   return page(visit, {
@@ -185,9 +188,11 @@ export async function showDecision(visit: Visit): Promise<Response> {
     body: (
       <>
         {candidature.standing === 'historical' && <StandingNotice visit={visit} candidature={candidature} />}
+        {!isLabel && scores}
         {opensOnAdvice && advice}
         {deciding && <DecisionDraft {...{ visit, file, steps, limits, letter, asked }} />}
         <LabelDates visit={visit} candidature={candidature} decisions={decisions} />
+        {isLabel && scores}
         <DecisionsTaken visit={visit} candidature={candidature} decisions={decisions} />
         <LiftSuspension visit={visit} state={state} />
         {!opensOnAdvice && advice}
@@ -198,7 +203,7 @@ export async function showDecision(visit: Visit): Promise<Response> {
     side: (
       <>
         <DraftSigning {...{ visit, file, limits, names }} />
-        <DecisionFacts visit={visit} file={file} record={record} score={seesScore ? score : null}>
+        <DecisionFacts visit={visit} file={file} record={record}>
           {line?.waits && <Awaited lang={lang} waits={line.waits} />}
         </DecisionFacts>
       </>

@@ -1,6 +1,5 @@
-// What a decision rests on: the committee's opinion, the filed version and the experts' scores.
+// What a decision rests on: the committee's opinion and the filed version.
 import type { ComponentChildren, VNode } from 'preact';
-import { scoreText } from '#jury/parts.tsx';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -12,13 +11,10 @@ import { TypedText } from '#kit/ui/typed-text.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { OutsideAdviceText } from '../committee/advice.component.tsx';
 import { adviceWords, outcomeNames } from '../committee/advice.messages.ts';
-import { AreaLink } from '../core/area-link.component.tsx';
 import { labelRequestWords } from '../core/label-request.messages.ts';
 import { RulesBadge } from '../dossier/governance/label-request.component.tsx';
 import type { AdviceContent } from '../model/advice.rules.ts';
 import { type LabelRequest, labelRequestOf } from '../model/label-request.rules.ts';
-import { juryResultsWords } from '../scoring/results.messages.ts';
-import type { DossierScore } from '../scoring/results.queries.ts';
 import { decisionWords } from './messages.ts';
 import type { DecisionFile } from './queries.ts';
 import type { DecisionRecord, OpenPoint } from './record.queries.ts';
@@ -105,7 +101,6 @@ interface FactsProps {
   readonly visit: Visit;
   readonly file: DecisionFile;
   readonly record: DecisionRecord;
-  readonly score: DossierScore | null;
   readonly children: ComponentChildren;
 }
 
@@ -113,11 +108,10 @@ export function DecisionFacts({
   visit,
   file: { candidature, reports },
   record,
-  score,
   children,
 }: FactsProps): VNode {
   const { lang } = visit;
-  const [w, jury] = [inLang(decisionWords, lang), inLang(juryResultsWords, lang)];
+  const w = inLang(decisionWords, lang);
   const { deposit, open } = record;
   const request = requestIn(candidature, record);
   const report = reports.at(-1);
@@ -148,18 +142,6 @@ export function DecisionFacts({
         <a href={audit}>{w.reportReplyLink(formatDay(report.reply.at, lang))}</a>
       ) : (
         w.reportReplyNone
-      ),
-    },
-    score && {
-      term: jury.expertScores,
-      value: (
-        <>
-          {jury.meanOf(scoreText(score.mean, lang), scoreText(score.max, lang), score.reviews)}{' '}
-          {score.version && `${jury.ofVersion(score.version)} `}
-          <AreaLink visit={visit} path={`/jury/${score.session}/resultats`}>
-            {jury.title}
-          </AreaLink>
-        </>
       ),
     },
     deposit && {

@@ -1,5 +1,4 @@
 import { sql } from 'kysely';
-import { cached } from '#journal/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type Call, editionAt } from '../calls/queries.ts';
@@ -10,7 +9,6 @@ import { type Candidature, candidatureOf, selectCandidatures } from '../candidat
 import { givenAdvices, type OutsideAdvice, outsideAdvices } from '../committee/advice.queries.ts';
 import type { AdviceContent } from '../model/advice.rules.ts';
 import type { Filled } from '../model/deposit-content.rules.ts';
-import { dossierScore } from '../scoring/results.queries.ts';
 import { type FirstDraft, firstDraft, outcomesFor } from './decision.rules.ts';
 import { type DecisionWaits, decisionWaits } from './decision-signing.rules.ts';
 import {
@@ -65,14 +63,6 @@ export async function decisionRecord(
       : ((await givenAdvices(ctx, { candidatureId: candidature.id }))[0]?.content ?? null),
   };
 }
-
-/** It takes the ranking of a whole session. */
-export const cachedScore = cached({
-  dependsOn: ['label', 'jury'],
-  ignoredEvents: ['review.saved'],
-  limit: 100,
-  load: dossierScore,
-});
 
 export interface CallAtSubmission {
   readonly call: Call;

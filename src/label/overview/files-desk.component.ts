@@ -7,8 +7,8 @@ import type { TeamConflicts } from '../candidatures/membership.queries.ts';
 import type { FileNow } from '../candidatures/progress.queries.ts';
 import { mayInstruct, officePermissions } from '../core/office.permissions.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
+import { juryResultsFor } from '../scoring/ranks.queries.ts';
 import { typedAnswers } from './answers.queries.ts';
-import { juryResultsFor } from './ranks.queries.ts';
 
 const stepEvents = { completude: 'completeness_accepted', demande: 'round_opened' } as const;
 

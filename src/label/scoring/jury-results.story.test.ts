@@ -254,8 +254,8 @@ story(
     await moveTo(world, 'advised');
     const authority = await world.enter('mandate/deciding-authority');
     const decision = await authority.get(decided);
-    decision.shows(juryResultsWords.meanOf.fr('4', '5', 1));
-    const page = await authority.follow(decision, juryResultsWords.title);
+    decision.shows(juryResultsWords.meanOf.fr('4', '5'));
+    const page = await authority.follow(decision, juryResultsWords.toReviews.fr(1));
     const rows = await exported(authority, page);
     assert.deepEqual(
       rows.map((row) => row[rankingWords.mean.fr]),

@@ -9,14 +9,22 @@ export const juryResultsWords = {
   },
   decisions: { fr: 'Décisions', en: 'Decisions' },
   expertScores: { fr: 'Notes des experts', en: 'Experts’ scores' },
+  toReviews: {
+    fr: (count: number): string => `${count} avis`,
+    en: (count: number): string => counted(count, 'en', 'review'),
+  },
+  noScoreYet: { fr: 'Aucune note à afficher pour l’instant.', en: 'There are no scores to show yet.' },
+  meanOf: {
+    fr: (mean: string, max: string): string => `Notes des experts : ${mean} sur ${max}`,
+    en: (mean: string, max: string): string => `Experts’ scores: ${mean} out of ${max}`,
+  },
+  scoreRange: {
+    fr: (low: string, high: string): string => `de ${low} à ${high}`,
+    en: (low: string, high: string): string => `from ${low} to ${high}`,
+  },
   ofVersion: {
     fr: (version: number): string => `Ces notes portent sur la version ${version}.`,
     en: (version: number): string => `These scores are for version ${version}.`,
-  },
-  meanOf: {
-    fr: (mean: string, max: string, reviews: number) => `${mean} sur ${max} en moyenne (${reviews} avis).`,
-    en: (mean: string, max: string, reviews: number) =>
-      `${mean} out of ${max} on average (${reviews} ${reviews === 1 ? 'review' : 'reviews'}).`,
   },
   lead: {
     fr: 'Les notes brutes des experts, et les notes ajustées pour corriger leurs différences de sévérité. Les notes ajustées sont indicatives : la décision revient au comité.',

@@ -23,7 +23,7 @@ import { takesReviews } from '../model/candidature-states.rules.ts';
 import type { ReviewTables } from '../model/jury.tables.ts';
 import { passMarksOf, scaleOf, type WhatIf, weightsOf } from '../model/score-scale.rules.ts';
 import { type CriterionReasons, reasonsPerCriterion } from './reasons-per-criterion.rules.ts';
-import { type Review, scoredVersions, sessionReviews } from './reviews.queries.ts';
+import { type Review, sessionReviews } from './reviews.queries.ts';
 
 /** Everything that the office reads of a session's opinions, worked out now. Dossiers are named by slug, experts by name. */
 export interface ReadResults extends JuryResults {
@@ -84,30 +84,17 @@ export function rankedDossiers(jury: ReviewedJurySession, results: ReadResults):
   );
 }
 
-export interface DossierScore {
-  /** The session's slug. */
-  readonly session: string;
-  readonly mean: number;
-  readonly max: number;
-  readonly reviews: number;
-  /** The filed version that was scored. */
-  readonly version: number | undefined;
-  readonly missed: readonly MissedMark[];
-}
-
 /** A candidature's mean score in its last session, as the ranking gives it. Null while it is reviewed, or if no review counts. */
 export async function dossierScore(
   ctx: Pick<Ctx, 'db'>,
   candidatureId: string,
-): Promise<DossierScore | null> {
+): Promise<{ readonly mean: number; readonly max: number; readonly missed: readonly MissedMark[] } | null> {
   const jury = await lastJuryOf(ctx, candidatureId);
   if (!jury) return null;
   const results = await readResults(ctx, jury);
   const own = rankedDossiers(jury, results).find((one) => one.id === candidatureId);
   if (!own || own.mean === null || takesReviews(own.state)) return null;
-  const missed = missedMarks(own, passMarksOf(jury.content));
-  const version = (await scoredVersions(ctx, jury.id)).get(candidatureId)?.version;
-  return { session: jury.slug, mean: own.mean, max: results.scale.max, reviews: own.scored, version, missed };
+  return { mean: own.mean, max: results.scale.max, missed: missedMarks(own, passMarksOf(jury.content)) };
 }
 
 /** When each expert of a session was last reminded. */

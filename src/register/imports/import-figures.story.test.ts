@@ -55,7 +55,7 @@ story(
     assert.match(
       kalray.text,
       new RegExp(
-        `31 décembre 2013 1 040 emplois ${wholeHeadcountNote} source directe Annuaire d’exemple 2025`,
+        `31 décembre 2013 1 040 emplois ${wholeHeadcountNote} lu dans la source Annuaire d’exemple 2025`,
       ),
     );
     assert.match(kalray.text, /env\. 45/);

@@ -180,7 +180,7 @@ story(
     assert.match(values.text, /https:\/\/www\.minalogic\.com .* reprise de l’annuaire initial/);
     assert.match(
       values.text,
-      /https:\/\/autre\.invalid affichée source directe Annuaire d’exemple 2025, Pôle d’exemple \(fictif\), 2025 .* import n° \d+/,
+      /https:\/\/autre\.invalid affichée lu dans la source Annuaire d’exemple 2025, Pôle d’exemple \(fictif\), 2025 .* import n° \d+/,
     );
 
     const choice = await lead.get('/acteurs/minalogic/valeurs/website');

@@ -8,6 +8,10 @@ export const programmeWords = {
     fr: 'Chaque territoire labellisé aura sa ligne ici : ses emplois, ses engagements et les aides reçues.',
     en: 'Each labelled territory will have a row here, with its jobs, its commitments and the awards received.',
   },
+  unmeasured: {
+    fr: (names: string): string => `Pas de chiffre à comparer : ${names}`,
+    en: (names: string): string => `No figure to compare: ${names}`,
+  },
   territory: { fr: 'Territoire', en: 'Territory' },
   jobs: { fr: 'Emplois', en: 'Jobs' },
   raised: { fr: 'Fonds levés', en: 'Funds raised' },

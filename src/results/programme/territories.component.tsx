@@ -109,70 +109,83 @@ function ComparedBar({ lang, name, compared }: BarProps): VNode {
   );
 }
 
-/** Jobs and money as bars. The table below has the exact figures. */
-function Comparison({ visit, results, rows }: Props & { readonly rows: readonly TerritoryRow[] }): VNode {
+const size = 20;
+
+/** Jobs and money as bars. The territories that have neither are named under the others. */
+function Comparison({ visit, results }: Props): VNode {
   const { lang } = visit;
   const w = inLang(programmeWords, lang);
+  const { rows, links } = paged(visit, results.territories, {
+    label: w.territories,
+    anchor: 'territoires',
+    size,
+  });
   const compared = compareTerritories(rows, results.territories);
   const names = { jobs: w.jobs, paid: results.isRehearsal ? w.paidFictitious : w.paid };
   const measures = (['jobs', 'paid'] as const).filter((key) => compared.some((one) => one[key]));
+  const unmeasured = compared.filter((one) => measures.length > 0 && !one.jobs && !one.paid);
   return (
-    <ul class="result-places">
-      <li aria-hidden="true">
-        <div>{w.territory}</div>
-        {measures.map((key) => (
-          <p key={key}>{names[key]}</p>
-        ))}
-      </li>
-      {compared.map((one) => (
-        <li key={one.row.key}>
-          <div>
-            <TerritoryName visit={visit} row={one.row} />
-          </div>
+    <div class="stack" data-gap="small">
+      <h2 id="territoires">{w.territories}</h2>
+      <ul class="result-places">
+        <li aria-hidden="true">
+          <div>{w.territory}</div>
           {measures.map((key) => (
-            <ComparedBar key={key} lang={lang} name={names[key]} compared={one[key]} />
+            <p key={key}>{names[key]}</p>
           ))}
         </li>
-      ))}
-    </ul>
+        {compared
+          .filter((one) => !unmeasured.includes(one))
+          .map((one) => (
+            <li key={one.row.key}>
+              <div>
+                <TerritoryName visit={visit} row={one.row} />
+              </div>
+              {measures.map((key) => (
+                <ComparedBar key={key} lang={lang} name={names[key]} compared={one[key]} />
+              ))}
+            </li>
+          ))}
+      </ul>
+      {unmeasured.length > 0 && (
+        <small>{w.unmeasured(unmeasured.map(({ row }) => row.name[lang]).join(' · '))}</small>
+      )}
+      {links}
+    </div>
   );
 }
 
 export function Territories({ visit, results }: Props): VNode {
-  const w = inLang(programmeWords, visit.lang);
-  const { rows, links } = paged(visit, results.territories, {
-    label: w.byTerritory,
-    parameter: 'page',
-    anchor: 'territoires',
-    size: 20,
-  });
+  if (results.territories.length === 0)
+    return <p id="territoires">{programmeWords.noTerritory[visit.lang]}</p>;
   const hasMap = results.network.territories.some((one) => one.departments.length > 0);
   return (
-    <section class="stack" aria-labelledby="territoires">
-      <h2 id="territoires">{w.territories}</h2>
-      {results.territories.length === 0 ? (
-        <p class="muted">{w.noTerritory}</p>
-      ) : (
-        <div class="result-territories panel" data-kind={hasMap ? 'with-map' : undefined}>
-          {hasMap && (
-            <div class="result-map">
-              <FranceMap lang={visit.lang} network={results.network} />
-              <small lang="fr">{outlinesCredit}</small>
-            </div>
-          )}
-          <div class="stack">
-            <Comparison visit={visit} results={results} rows={rows} />
-            {links}
-          </div>
+    <section
+      class="result-territories panel"
+      aria-labelledby="territoires"
+      data-kind={hasMap ? 'with-map' : undefined}
+    >
+      {hasMap && (
+        <div class="result-map">
+          <FranceMap lang={visit.lang} network={results.network} />
+          <small lang="fr">{outlinesCredit}</small>
         </div>
       )}
-      {results.territories.length > 0 && (
-        <>
-          <h3>{w.byTerritory}</h3>
-          <TerritoryTable visit={visit} results={results} rows={rows} />
-          <SplitFigures visit={visit} figures={results.total} />
-        </>
-      )}
+      <Comparison visit={visit} results={results} />
+    </section>
+  );
+}
+
+export function TerritoryResults({ visit, results }: Props): VNode | null {
+  if (results.territories.length === 0) return null;
+  const label = programmeWords.byTerritory[visit.lang];
+  const { rows, links } = paged(visit, results.territories, { label, anchor: 'par-territoire', size });
+  return (
+    <section class="stack">
+      <h2 id="par-territoire">{label}</h2>
+      <TerritoryTable visit={visit} results={results} rows={rows} />
+      {links}
+      <SplitFigures visit={visit} figures={results.total} />
     </section>
   );
 }

@@ -19,7 +19,7 @@ export const pageWords = {
   from: { fr: 'depuis', en: 'since' },
   until: { fr: 'jusqu’à', en: 'until' },
   attested: { fr: 'attesté', en: 'confirmed' },
-  datesUnknown: { fr: 'Les dates qui manquent ne sont pas connues.', en: 'Missing dates are not known.' },
+  datesUnknown: { fr: 'Seules les dates connues sont indiquées.', en: 'Only known dates are shown.' },
   nameErased: { fr: 'nom effacé', en: 'name erased' },
   byKind: { fr: 'Par type d’organisation', en: 'By type of organisation' },
   listedNote: {

@@ -11,7 +11,7 @@ story(
   async (world) => {
     const lead = await world.enter('mandate/territory-lead');
     const own = await lead.get(governance);
-    assert.match(own.text, /5 \+ 10 \+ 14 \+ 13 = 42 sièges/);
+    assert.match(own.text, /42\ssièges .* 5\ssièges .* 10\ssièges .* 14\ssièges .* 13\ssièges/);
     assert.match(own.text, /Cet appel ne fixe aucune règle chiffrée de gouvernance/);
     const later = await lead.get(`${governance}?regles=french-tech-2019&pour=communaute`);
     assert.match(later.text, /montrées à titre d’information/);
@@ -48,7 +48,7 @@ story(
     };
     const partners = { 'college-1': 'Partenaires', 'seats-1': '3', 'holder-1': 'company' };
     const saved = await lead.post(action, { ...small, ...partners });
-    assert.match(saved.text, /9 \+ 3 = 12 sièges/);
+    assert.match(saved.text, /12\ssièges Start-up .*9\ssièges Partenaires .*3\ssièges/);
     const judged = await lead.get(`${governance}?regles=french-tech-2019&pour=communaute`);
     assert.match(judged.text, /Déclaré : 75 %/);
 
@@ -57,14 +57,17 @@ story(
     assert.equal(stale.status, 422);
     assert.match(
       stale.text,
-      /Responsable 1 \(fictif\) a modifié la gouvernance entre-temps.*9 \+ 3 = 12 sièges/,
+      /Responsable 1 \(fictif\) a modifié la gouvernance entre-temps.*12\ssièges Start-up .*9\ssièges Partenaires .*3\ssièges/,
     );
-    assert.match((await editor.submit(stale, button)).text, /6 \+ 10 \+ 14 \+ 13 = 43 sièges/);
+    assert.match((await editor.submit(stale, button)).text, /43\ssièges .* 6\ssièges/);
 
     const filed = await fileEverything(lead, file);
     await lead.post(action, { ...small, ...partners, version: '3' });
-    assert.match((await lead.get(governance)).text, /9 \+ 3 = 12 sièges/);
-    assert.match((await lead.get(filed)).text, /Gouvernance 6 \+ 10 \+ 14 \+ 13 = 43 sièges/);
+    assert.match(
+      (await lead.get(governance)).text,
+      /12\ssièges Start-up .*9\ssièges Partenaires .*3\ssièges/,
+    );
+    assert.match((await lead.get(filed)).text, /Gouvernance 43\ssièges .* 6\ssièges/);
     assert.match(
       (await lead.get(`${file}/depots/comparaison`)).text,
       /Gouvernance \(1\).*43 sièges.*12 sièges/,

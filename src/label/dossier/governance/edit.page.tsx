@@ -6,6 +6,7 @@ import type { Fault, Form } from '#kit/http/form.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { Card } from '#kit/ui/record/card.tsx';
 import { personName } from '#people/public.ts';
 import { type Call, listCalls } from '../../calls/queries.ts';
 import { ownDossier } from '../../candidatures/access.page.ts';
@@ -170,7 +171,9 @@ async function draw(visit: Visit, shown: Composition): Promise<Response> {
     heading: { kicker: title[lang], lead: w.lead },
     body: (
       <>
-        <GovernanceSeats visit={visit} content={content} />
+        <Card>
+          <GovernanceSeats visit={visit} content={content} />
+        </Card>
         {isDeclared(content) && (
           <GovernanceRules
             aim={candidature.variant}

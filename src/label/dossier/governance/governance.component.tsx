@@ -2,6 +2,8 @@ import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
+import { type CardRow, CardRows } from '#kit/ui/record/card.tsx';
+import { ProgressBar } from '#kit/ui/record/parts-bar.tsx';
 import { callWords } from '../../calls/messages.ts';
 import { measureSaid, needSaid } from '../../calls/terms.component.tsx';
 import { Cited } from '../../core/citation.component.tsx';
@@ -62,36 +64,38 @@ function Answer({ visit, answer }: { readonly visit: Visit; readonly answer: Rul
 
 type GovernanceSeatsProps = { readonly visit: Visit; readonly content: GovernanceContent };
 
-/** A steering body in words: the sum by college, then each group of seats. */
-export function GovernanceSeats({ visit, content }: GovernanceSeatsProps) {
-  const { lang } = visit;
+/** A steering body: each college's share of the seats as a bar, with its groups of seats. */
+export function GovernanceSeats({ visit: { lang }, content }: GovernanceSeatsProps): VNode {
   const w = inLang(governanceWords, lang);
-  const sums = colleges(content.seats).map((one) => one.seats);
-  if (sums.length === 0) return <p>{w.noSeat}</p>;
-  const all = sums.reduce((sum, one) => sum + one, 0);
+  const all = content.seats.reduce((sum, one) => sum + one.seats, 0);
+  if (all === 0) return <p>{w.noSeat}</p>;
+  const rows = colleges(content.seats).map(({ college, seats }): CardRow => {
+    const groups = content.seats.filter((one) => one.college === college);
+    const said = groups.map((one) => [
+      groups.length > 1 && w.seatsOf(one.seats),
+      one.name,
+      one.capacity,
+      holders[one.holder][lang].toLowerCase(),
+      one.presides && w.presides.toLowerCase(),
+      one.byRight && w.byRight.toLowerCase(),
+    ]);
+    return {
+      text: college,
+      detail: said.map((words) => words.filter(Boolean).join(', ')).join(' · '),
+      end: (
+        <>
+          <b>{w.seatsOf(seats)}</b>
+          <ProgressBar done={seats} total={all} text={null} />
+        </>
+      ),
+    };
+  });
   return (
     <>
       <p>
-        <strong>{w.seatsOf(sums.length > 1 ? sums.join(' + ') : '', all)}</strong>
+        <strong>{w.seatsOf(all)}</strong>
       </p>
-      <ul>
-        {content.seats.map((one) => (
-          <li key={`${one.college} ${one.capacity} ${one.name}`}>
-            {one.college}
-            {lang === 'fr' ? '\u00a0: ' : ': '}
-            {[
-              String(one.seats),
-              one.name,
-              one.capacity,
-              holders[one.holder][lang].toLowerCase(),
-              one.presides ? w.presides.toLowerCase() : null,
-              one.byRight ? w.byRight.toLowerCase() : null,
-            ]
-              .filter((said) => said !== null && said !== '')
-              .join(', ')}
-          </li>
-        ))}
-      </ul>
+      <CardRows rows={rows} />
     </>
   );
 }

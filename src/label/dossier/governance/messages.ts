@@ -8,8 +8,8 @@ export const governanceWords = {
     en: 'List the seats by member category. The call’s rules are checked each time you save. You can submit even if a rule is not met.',
   },
   seatsOf: {
-    fr: (sum: string, all: number) => `${sum && `${sum} = `}${counted(all, 'fr', 'siège')}`,
-    en: (sum: string, all: number) => `${sum && `${sum} = `}${counted(all, 'en', 'seat')}`,
+    fr: (count: number): string => counted(count, 'fr', 'siège'),
+    en: (count: number): string => counted(count, 'en', 'seat'),
   },
   noSeat: { fr: 'Aucun siège n’est encore décrit.', en: 'No seats have been added yet.' },
   group: { fr: (rank: number) => `Groupe de sièges n° ${rank}`, en: (rank: number) => `Seat group ${rank}` },

@@ -19,11 +19,11 @@ import { laterVoteWords } from '../../filing/later-votes.messages.ts';
 import { langOf, textIn } from '../../letters/model/rules.ts';
 import type { DepositContent } from '../../model/deposit-content.rules.ts';
 import { blocksOf, fileId } from '../../model/rich-answer.rules.ts';
+import { ScoresCard } from '../../scoring/scores.component.tsx';
 import { caseWords } from '../case.messages.ts';
 import { type ComparedFigure, sideOfMedian } from './figures.rules.ts';
 import { overviewWords } from './messages.ts';
 import type { Overview, ShownVote } from './queries.ts';
-import { ScoresCard } from './scores.component.tsx';
 
 const figuresShown = 3;
 const rowsShown = 4;

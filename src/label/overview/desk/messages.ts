@@ -26,20 +26,6 @@ export const overviewWords = {
     fr: (count: number): string => `et ${counted(count, 'fr', 'engagement')}`,
     en: (count: number): string => `and ${counted(count, 'en', 'commitment')}`,
   },
-  scores: { fr: 'Notes des experts', en: 'Experts’ scores' },
-  toReviews: {
-    fr: (count: number): string => (count > 1 ? `Les ${count} avis` : 'Lire l’avis'),
-    en: (count: number): string => counted(count, 'en', 'review'),
-  },
-  noScore: { fr: 'Aucune note à afficher pour l’instant.', en: 'There are no scores to show yet.' },
-  mean: {
-    fr: (mean: string, max: string): string => `Notes des experts : ${mean} sur ${max}`,
-    en: (mean: string, max: string): string => `Experts’ scores: ${mean} out of ${max}`,
-  },
-  range: {
-    fr: (low: string, high: string): string => `de ${low} à ${high}`,
-    en: (low: string, high: string): string => `from ${low} to ${high}`,
-  },
   reviewsGiven: {
     fr: (given: number, all: number): string => `${given} avis sur ${all}`,
     en: (given: number, all: number): string => `${given} of ${counted(all, 'en', 'review')}`,

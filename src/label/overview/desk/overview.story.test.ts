@@ -37,7 +37,12 @@ onPeople('medians and scores leave out what the reader may not open', async (wor
   const arras = await applyFor(world, 'Arras', 'capitale', { startups: '100' });
   const lens = await applyFor(world, 'Lens', 'capitale');
   const desk = `/instruction/${lille.slug}`;
-  (await office.get(desk)).shows(filled(w.median, '200', 2), w.noScore, w.noVote, w.noSupporter);
+  (await office.get(desk)).shows(
+    filled(w.median, '200', 2),
+    juryResultsWords.noScoreYet,
+    w.noVote,
+    w.noSupporter,
+  );
   await sendToExperts(world, office, [lille, douai, arras, lens]);
 
   const review = async (number: number, score: string) => {
@@ -51,12 +56,20 @@ onPeople('medians and scores leave out what the reader may not open', async (wor
     (await expert.post(page.path, gridOf(page, [score]))).withStatus(200);
   };
   await review(2, '4');
-  (await office.get(desk)).shows(filled(w.reviewsGiven, 1, 2), filled(w.mean, '4', '5'), w.remind);
+  (await office.get(desk)).shows(
+    filled(w.reviewsGiven, 1, 2),
+    filled(juryResultsWords.meanOf, '4', '5'),
+    w.remind,
+  );
   const authority = await world.enter('mandate/deciding-authority');
-  (await authority.get(desk)).shows(w.noScore).lacks(filled(w.reviewsGiven, 1, 2), w.remind);
+  (await authority.get(desk))
+    .shows(juryResultsWords.noScoreYet)
+    .lacks(filled(w.reviewsGiven, 1, 2), w.remind);
   await review(4, '3');
   await recordOpinions(office, [[lille, 'favourable', 'Solide.']]);
-  (await authority.get(desk)).shows(filled(w.mean, '3,5', '5')).lacks('Expert 2', 'Expert 4');
+  (await authority.get(desk))
+    .shows(filled(juryResultsWords.meanOf, '3,5', '5'))
+    .lacks('Expert 2', 'Expert 4');
   await sqlOn(
     world,
     `insert into label.deposit (id, candidature_id, number, at, person_id, mandate_id, content, sha256, pieces)
@@ -77,7 +90,7 @@ onPeople('medians and scores leave out what the reader may not open', async (wor
     [exampleId('mandate/conflict'), exampleId('organisation/douai'), exampleId('mandate/deciding-authority')],
   );
   assert.equal((await authority.get(`/instruction/${douai.slug}`)).status, 403);
-  (await authority.get(desk)).shows(filled(w.median, '100', 1), w.noScore).lacks('3,5');
+  (await authority.get(desk)).shows(filled(w.median, '100', 1), juryResultsWords.noScoreYet).lacks('3,5');
   (await authority.get(`/decisions/${lille.slug}`)).lacks('3,5');
 });
 

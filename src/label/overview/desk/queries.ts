@@ -18,7 +18,7 @@ import { votesHeldBy } from '../../filing/filed-version.queries.ts';
 import { sessionOfCandidature } from '../../jury/sessions.queries.ts';
 import { takesReviews } from '../../model/candidature-states.rules.ts';
 import { type LabelRequest, labelRequestOf } from '../../model/label-request.rules.ts';
-import { juryResultOf, type SessionResult } from '../ranks.queries.ts';
+import { juryResultOf, type SessionResult } from '../../scoring/ranks.queries.ts';
 import { type ComparedFigure, comparedFigures, type FiledFigures } from './figures.rules.ts';
 
 type Db = Pick<Ctx, 'db'>;

@@ -10,8 +10,8 @@ export const valueWords = {
     en: 'All known values for this organisation, with their sources. If sources differ, all values are kept and one is shown.',
   },
   rule: {
-    fr: 'La valeur affichée est celle que l’équipe a choisie. À défaut, celles de l’organisation passent avant celles d’une organisation fusionnée avec elle. Parmi elles, c’est celle de la source la plus fiable (source directe, rapporté, déduit), puis de la source consultée le plus récemment. En cas d’égalité, la première valeur saisie est affichée.',
-    en: 'The value chosen by the team is shown. Otherwise, the organisation’s own values come before those of one merged into it. Among them, the most reliable source (direct source, reported, inferred) takes priority, then the most recently checked. If there is still a tie, the first value entered is shown.',
+    fr: 'La valeur affichée est celle que l’équipe a choisie. À défaut, celles de l’organisation passent avant celles d’une organisation fusionnée avec elle. Parmi elles, c’est la mieux établie (lue dans la source, rapportée, déduite), puis celle de la source consultée le plus récemment. En cas d’égalité, la première valeur saisie est affichée.',
+    en: 'The value chosen by the team is shown. Otherwise, the organisation’s own values come before those of one merged into it. Among them, the best established (stated in the source, reported, inferred) takes priority, then the most recently checked. If there is still a tie, the first value entered is shown.',
   },
   denialRule: {
     fr: 'Une organisation peut démentir une information. Le démenti a pour source « Déclaration de l’acteur » (ou celle que cite l’équipe) et suit le même ordre de priorité. S’il est prioritaire, l’information s’affiche comme non connue et les autres valeurs restent consultables ici. Dans un champ à plusieurs valeurs, seule la valeur démentie est masquée, sauf si une source plus fiable ou plus récente la donne.',

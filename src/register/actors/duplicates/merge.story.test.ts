@@ -46,7 +46,7 @@ story(
     const compared = await lead.get(`/acteurs/doublons/${pair.join('/')}`);
     assert.match(
       compared.text,
-      /Nom diffère Minalogic source directe .* Minalogic Partenaires source directe/,
+      /Nom diffère Minalogic lu dans la source .* Minalogic Partenaires lu dans la source/,
     );
     assert.match(compared.text, /Autres noms .* Minalogic Partenaires en gardant Minalogic/);
     const page = await lead.submit(compared, 'Fusionner en gardant « Minalogic »');
@@ -68,7 +68,7 @@ story(
     assert.equal(json.headers.get('location'), '/acteurs/minalogic.json');
     const values = await world.visitor().get('/acteurs/minalogic-partenaires/valeurs');
     assert.equal(values.path, '/acteurs/minalogic/valeurs?de=minalogic-partenaires');
-    assert.match(values.text, /Minalogic Partenaires source directe .*Annuaire d’exemple 2025/);
+    assert.match(values.text, /Minalogic Partenaires lu dans la source .*Annuaire d’exemple 2025/);
 
     const found = await world.visitor().get('/acteurs?q=minalogic+partenaires');
     assert.match(found.root.querySelector('.results-count')?.text ?? '', /^1\sorganisation/);

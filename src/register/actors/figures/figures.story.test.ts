@@ -27,7 +27,7 @@ story(
     assert.match(read.text, /Emplois salariés Postes salariés au 31 décembre/);
     assert.match(
       read.text,
-      /31 décembre 2013 1 040 emplois source directe Rapport annuel \(fictif\), Éditeur \(fictif\)/,
+      /31 décembre 2013 1 040 emplois lu dans la source Rapport annuel \(fictif\), Éditeur \(fictif\)/,
     );
     assert.doesNotMatch(read.text, /Corriger|Retirer|Saisir/);
     assert.match((await world.visitor().get(`/en${kalray}`)).text, /31 December 2013 1,040 jobs/);

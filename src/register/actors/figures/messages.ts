@@ -13,8 +13,8 @@ export const figureWords = {
     en: 'Figures by year, with their definition and source. If two sources differ, both values are kept.',
   },
   rule: {
-    fr: 'La valeur affichée est choisie selon ces critères, dans l’ordre : valeur connue, date la plus récente dans l’année, source la plus fiable (source directe, rapporté, déduit), source consultée le plus récemment, valeur saisie en premier. En cas d’égalité, un effectif ou un chiffre d’affaires saisi dans « Levées de fonds et chiffres » est prioritaire. Aucune moyenne n’est calculée.',
-    en: 'The value shown is chosen using these criteria, in order: known value, latest date in the year, most reliable source (direct source, reported, inferred), most recently checked source, first value entered. In a tie, a headcount or turnover entered in “Funding and figures” takes priority. Values are never averaged.',
+    fr: 'La valeur affichée est choisie selon ces critères, dans l’ordre : valeur connue, date la plus récente dans l’année, valeur la mieux établie (lue dans la source, rapportée, déduite), source consultée le plus récemment, valeur saisie en premier. En cas d’égalité, un effectif ou un chiffre d’affaires saisi dans « Levées de fonds et chiffres » est prioritaire. Aucune moyenne n’est calculée.',
+    en: 'The value shown is chosen using these criteria, in order: known value, latest date in the year, best established value (stated in the source, reported, inferred), most recently checked source, first value entered. In a tie, a headcount or turnover entered in “Funding and figures” takes priority. Values are never averaged.',
   },
   none: {
     fr: 'Aucun chiffre n’est connu pour cette organisation.',

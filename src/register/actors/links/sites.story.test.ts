@@ -27,7 +27,7 @@ story(
     const profile = await world.visitor().get('/acteurs/corolle-fictif');
     assert.match(
       profile.text,
-      /Implantations SIRET 901 979 211 00025, Meylan, dates non connues source directe Pôle d’exemple/,
+      /Implantations SIRET 901 979 211 00025, Meylan, dates non connues lu dans la source Pôle d’exemple/,
     );
     const other = await judgeList(lead, list.replace('PME', 'Start-up'), {
       source: { title: 'Une autre liste' },

@@ -70,7 +70,7 @@ story(
     const values = await visitor.get('/acteurs/grenoble-alpes-metropole/valeurs');
     assert.match(
       values.text,
-      /30 juin 2026 .*source directe.* Base Sirene, StockUniteLegale, INSEE, 1er novembre 2026/,
+      /30 juin 2026 .*lu dans la source.* Base Sirene, StockUniteLegale, INSEE, 1er novembre 2026/,
     );
     assert.deepEqual(itemKeys(done), []);
 

@@ -10,11 +10,11 @@ story('somebody opens a profile, reads its source and follows a link to another 
   assert.equal(page.status, 200);
   assert.match(
     page.text,
-    /Source de cette page source directe Minalogic et le pôle Optique Rhône-Alpes fusionnent, Électroniques/,
+    /Source de cette page lu dans la source Minalogic et le pôle Optique Rhône-Alpes fusionnent, Électroniques/,
   );
   assert.match(page.text, /consultée le 23 novembre 2026/);
   assert.match(page.text, /Succède à.*Pôle Optique Rhône-Alpes.*, le 2 avril 2015/);
-  assert.match(page.text, /source directe lu dans la source citée/);
+  assert.match(page.text, /lu dans la source rapporté lu dans la presse/);
   const other = page.root.querySelectorAll('main a').find((link) => link.text === 'Pôle Optique Rhône-Alpes');
   const back = await visitor.get(other?.getAttribute('href') ?? '');
   assert.match(back.text, /Est devenu.*Minalogic, le 2 avril 2015/);

@@ -25,9 +25,12 @@ story(
     const profile = await world.visitor().get('/acteurs/eveon');
     assert.match(
       profile.text,
-      /Motif d’inclusion Lauréat de : i-Lab source directe Ministère de l.Enseignement supérieur/,
+      /Motif d’inclusion Lauréat de : i-Lab lu dans la source Ministère de l.Enseignement supérieur/,
     );
-    assert.match(profile.text, /Membre de : Digital Grenoble source directe d’après ses liens, La Tribune/);
+    assert.match(
+      profile.text,
+      /Membre de : Digital Grenoble lu dans la source d’après ses liens, La Tribune/,
+    );
     assert.match(
       (await world.visitor().get('/acteurs/petale')).text,
       /Aucun motif d’inclusion n’est renseigné/,
@@ -64,7 +67,7 @@ story('one reason for a whole list, and a row that gives its own; undone with th
   const done = await confirmImport(lead, page);
   assert.match(
     (await lead.get('/acteurs/corolle-fictif')).text,
-    /Motif d’inclusion Membre de : Minalogic source directe Pôle d’exemple/,
+    /Motif d’inclusion Membre de : Minalogic lu dans la source Pôle d’exemple/,
   );
   assert.match(
     (await lead.get('/acteurs/dahlia-fictif')).text,

@@ -6,8 +6,8 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import { sessionConflicts } from '../candidatures/membership.queries.ts';
 import { findJury, listSessions } from '../jury/sessions.queries.ts';
 import type { CallCriterion } from '../model/call-content.rules.ts';
-import { type RankedDossier, rankedDossiers, readResults } from '../scoring/results.queries.ts';
-import { type ScoredVersion, scoredVersions } from '../scoring/reviews.queries.ts';
+import { type RankedDossier, rankedDossiers, readResults } from './results.queries.ts';
+import { type ScoredVersion, scoredVersions } from './reviews.queries.ts';
 
 type Db = Pick<Ctx, 'db'>;
 
