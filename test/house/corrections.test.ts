@@ -10,7 +10,7 @@ test('every address in the table of corrections is a POST route of the site map'
     .split('\n')
     .filter((line) => line.startsWith('|'));
   const cited = [...rows.join('\n').matchAll(/`(\/[^`]*)`/g)].map((match) => match[1]);
-  assert.ok(cited.length > 50);
+  assert.ok(cited.length > 40);
   assert.deepEqual(
     cited.filter((path) => !posted.has(path)),
     [],

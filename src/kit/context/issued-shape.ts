@@ -1,4 +1,4 @@
-// How a feature declares a kind of issued document: see docs/reference/issued-documents.md.
+// How a feature declares a kind of issued document: see README.md.
 import type { Lang } from '../base/i18n.ts';
 import type { Dossier } from '../pdf/dossier.ts';
 import type { PageHead, PdfDocument } from '../pdf/pdf-document.ts';

@@ -1,4 +1,4 @@
-// What a feature says about its public pages, in its `public-pages.ts`: see docs/reference/site.md.
+// What a feature says about its public pages, in its `public-pages.ts`: see README.md.
 
 import type { Lang, Said } from '../base/i18n.ts';
 import type { PartialDate } from '../dates/partial-date.ts';

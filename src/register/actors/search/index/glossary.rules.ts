@@ -1,4 +1,4 @@
-// Reads the French-English glossary of ../search-glossary. Its format is in docs/reference/register-search.md.
+// Reads the French-English glossary of ../search-glossary. Its format is in src/register/README.md.
 import type { Lang } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { letterDistance } from '#sirene/public.ts';
