@@ -8,8 +8,8 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parse } from 'csv-parse/sync';
-import { stringify } from 'csv-stringify/sync';
 import pg from 'pg';
+import { toCsv } from '#kit/formats/csv.ts';
 import { factImportWords } from '#register/imports/facts.messages.ts';
 import { checkColumns, confirmImport, sendOwnFile } from '../test/harness/import-steps.ts';
 import { sharedData } from '../test/harness/shared-data.ts';
@@ -300,7 +300,7 @@ async function timeDirectus(
   try {
     let total = 0;
     for (const { table, columns, cells } of files) {
-      const { ms, answer } = await side.importCsv(table, stringify([columns, ...cells]));
+      const { ms, answer } = await side.importCsv(table, toCsv(columns, cells, { raw: true }));
       assert.equal(answer, cells.length);
       total += ms;
     }

@@ -1,4 +1,4 @@
-import { stringify } from 'csv-stringify/sync';
+import { writeCsv } from 'hucre/csv';
 import iconv from 'iconv-lite';
 import { mediaTypes } from '#kit/files/file-types.ts';
 import { xml } from '#kit/formats/xml.ts';
@@ -13,13 +13,12 @@ export interface TextForm {
 }
 
 export function textOf(rows: readonly (readonly string[])[], form: TextForm): Buffer {
-  const text = stringify(rows as string[][], {
+  const text = writeCsv(rows as string[][], {
     delimiter: form.separator,
-    record_delimiter: form.lineEnd,
-    quoted: form.quoteAll,
-    quoted_match: /[\r\n]/,
+    lineSeparator: form.lineEnd,
+    quoteStyle: form.quoteAll ? 'all' : 'required',
   });
-  return iconv.encode(text, form.encoding, {
+  return iconv.encode(text + form.lineEnd, form.encoding, {
     addBOM: form.mark,
   });
 }

@@ -1,4 +1,4 @@
-import { stringify } from 'csv-stringify/sync';
+import { writeCsv } from 'hucre/csv';
 
 export type CsvCells = readonly (string | number | null)[];
 
@@ -35,13 +35,9 @@ export function csvLine(cells: CsvCells, raw = false): string {
 }
 
 export function csvLines(rows: readonly CsvCells[], raw = false): string {
-  return stringify(rows as CsvCells[], {
-    record_delimiter: '\r\n',
-    // A line feed alone ends a line too for most readers.
-    quote_record_delimiter: true,
-    // The library's `escape_formulas` cannot be undone: it writes `=1` and `'=1` alike.
-    cast: raw ? {} : { string: disarmed },
-  });
+  // The library's `escapeFormulae` cannot be undone: it writes `=1` and `'=1` alike.
+  const safe = (cell: CsvCells[number]) => (raw || typeof cell !== 'string' ? cell : disarmed(cell));
+  return rows.length === 0 ? '' : `${writeCsv(rows.map((row) => row.map(safe)))}\r\n`;
 }
 
 /** The byte-order mark lets spreadsheets read accents in UTF-8. */
