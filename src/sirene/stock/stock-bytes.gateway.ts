@@ -9,7 +9,8 @@ import { StockFileFault } from './file-fault.rules.ts';
 /** Reads a text from its start, piece by piece, each with how far the reading is, from 0 to 1. */
 export type ByteSource = () => AsyncIterable<{ readonly bytes: Buffer; readonly share: number }>;
 
-const pieceBytes = 500_000;
+/** Several to a batch: between two, the rows of the batch before can leave for the database. */
+const pieceBytes = 65_536;
 
 export function plainBytes(path: string): ByteSource {
   return async function* () {
