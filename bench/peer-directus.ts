@@ -67,6 +67,14 @@ const table = `create table companies (slug varchar(255) primary key, name varch
   layer varchar(255), sector varchar(255), commune varchar(255), commune_code varchar(255), active_from varchar(255),
   website varchar(255), summary_fr text, summary_en text)`;
 
+/** SQL for a second table, which holds every cell of Totem's CSV file. An empty cell is null. */
+export function exportedTable(rows: readonly Readonly<Record<string, string>>[]): string {
+  const columns = Object.keys(rows[0] ?? {}).map((name) => `${pg.escapeIdentifier(name)} text`);
+  const json = pg.escapeLiteral(JSON.stringify(rows, (_key, value) => value || undefined));
+  return `create table exported (${columns.join(', ')}, primary key (slug)); create index on exported (name);
+    insert into exported select * from json_populate_recordset(null::exported, ${json})`;
+}
+
 export interface DirectusSide extends Side {
   /** Sends a CSV file to its import. Answers the milliseconds taken, and how many rows the table then has. */
   importCsv(collection: string, file: string): Promise<Timed<number>>;
@@ -172,9 +180,14 @@ function sideOf(program: Side['program'], headers: Record<string, string>): Dire
     // Its own form sends the same request.
     submitForm: patch,
     dashboard: () => timed(() => [...facets, 'active_from'].map((one) => count(one)), kindCounts),
-    csv: () =>
+    csv: (columns) =>
       timed(
-        () => [get('?limit=-1&sort=name&export=csv')],
+        () => [
+          program.line.get(
+            `/items/${columns ? 'exported' : 'companies'}?limit=-1&sort=name&export=csv`,
+            headers,
+          ),
+        ],
         (body) => body,
       ),
   };

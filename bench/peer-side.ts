@@ -46,7 +46,8 @@ export interface Side {
   patch(slug: string, edit: Edit): Promise<Timed<null>>;
   submitForm(slug: string, edit: Edit): Promise<Timed<null>>;
   dashboard(): Promise<Timed<KindCounts>>;
-  csv(): Promise<Timed<Buffer>>;
+  /** Totem's file always has all its columns. */
+  csv(columns?: 'all'): Promise<Timed<Buffer>>;
 }
 
 export interface Program {

@@ -10,16 +10,22 @@ import { parse } from 'csv-parse/sync';
 import { unguarded } from '#kit/formats/csv.ts';
 import { freshDatabase, postgresServer } from '../test/postgres/server.ts';
 import { median } from './load.ts';
-import { directusVersion, findNode22, installDirectus, prepareDirectus } from './peer-directus.ts';
+import {
+  directusVersion,
+  exportedTable,
+  findNode22,
+  installDirectus,
+  prepareDirectus,
+} from './peer-directus.ts';
 import { type Company, type Edit, type KindCounts, type Listing, type Side, untilIdle } from './peer-side.ts';
-import { prepareTotem, searchedWords } from './peer-totem.ts';
+import { type PreparedTotem, prepareTotem, searchedWords } from './peer-totem.ts';
 
 const count = Number(process.env['ACTORS'] ?? 20_000);
 const rounds = Number(process.env['ROUNDS'] ?? 60);
 /** A pattern of names: only those rows are measured. */
 const only = process.env['WORKS'];
 const isWanted = (name: string): boolean => new RegExp(only ?? '').test(name);
-const [csvRow, peakRow] = ['CSV of everything', 'Peak memory'];
+const peakRow = 'Peak memory';
 const baseline = process.env['TOTEM_BENCH_BASELINE'];
 const heads = [
   'Work',
@@ -60,9 +66,11 @@ export async function benchPeer(say: (line: string) => void): Promise<void> {
       count,
     );
     const { companies } = totem;
+    const exported = await exportedRows(totem);
     const directus = await prepareDirectus(
       { node, home, databaseUrl: await freshDatabase(server) },
       companies,
+      exportedTable(exported),
     );
     say(
       `${count} companies, Directus ${directusVersion} on Node 22, ${server.version.split(' ', 2).join(' ')}`,
@@ -99,7 +107,8 @@ export async function benchPeer(say: (line: string) => void): Promise<void> {
     const isRun = (name: string): boolean => isWanted(name) || isWanted(peakRow);
     for (const [name, work, target] of works.filter(([one]) => isRun(one)))
       say(row(name, await alternate(running, work, rounds), 'ms', target));
-    if (isRun(csvRow)) say(row(csvRow, await alternate(running, csv, slowRounds), 'ms', 0.8));
+    for (const [name, work, target] of csvWorks(exported).filter(([one]) => isRun(one)))
+      say(row(name, await alternate(running, work, slowRounds), 'ms', target));
     if (!isWanted(peakRow)) return;
     for (const checked of running.toSpliced(sides.indexOf(directus), 1)) await readWholeJson(checked);
     const peaks = running.map(({ side }) => side.program.peakMegabytes());
@@ -222,6 +231,34 @@ const csv: Work = async ({ side, companies }) => {
   return ms;
 };
 
+type Cells = Record<string, string>;
+
+async function exportedRows({ start }: PreparedTotem): Promise<Cells[]> {
+  const side = await start();
+  const { answer } = await side.csv().finally(side.program.stop);
+  return parse<Cells>(answer, { columns: true, bom: true });
+}
+
+function csvWorks(exported: readonly Cells[]): typeof works {
+  const bySlug = new Map(exported.map((one) => [one['slug'], one]));
+  const sameColumns: Work = async ({ side }) => {
+    const { ms, answer } = await side.csv('all');
+    const rows = parse<Cells>(answer, { columns: true, bom: true });
+    assert.equal(rows.length, exported.length);
+    // Edits do not reach Directus's second table, and an address holds the port.
+    for (const one of rows) {
+      const first = bySlug.get(one['slug']) ?? {};
+      for (const key in first)
+        if (!/^(name|kind|kind_fr|row_version|profile)$/.test(key)) assert.equal(one[key], first[key], key);
+    }
+    return ms;
+  };
+  return [
+    ['CSV of everything, eleven columns in Directus', csv, 0.8],
+    [`CSV of everything, the same ${Object.keys(exported[0] ?? {}).length} columns`, sameColumns, 0.5],
+  ];
+}
+
 function checkWhole(rows: readonly Company[], companies: readonly Company[]): void {
   const lines = (some: readonly Company[]): string[] =>
     some.map(({ slug, name, kind }) => `${slug} ${unguarded(name)} ${kind}`).sort();
@@ -237,7 +274,7 @@ async function readWholeJson({ side, companies }: Checked): Promise<void> {
 /** Each is timed from the launch. */
 const startWorks: readonly (readonly [name: string, first: Work, target: number])[] = [
   ['Start, until the first page of data', firstPage, 1],
-  ['First dashboard after a start, launch included', dashboard, 0.7],
+  ['First dashboard after a start, launch included', dashboard, 0.5],
 ];
 
 const works: readonly (readonly [name: string, work: Work, target: number])[] = [
