@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { prepared } from '#kit/db/connection.ts';
+import { among } from '#kit/db/parameters.ts';
 import type { Actor, ActorRelation, ColumnValue, FactSource, Mark, OwnField } from '../core/actor.rules.ts';
 import { byProperty } from '../core/plain-fields.rules.ts';
 import { actorIdOf, owned, type Reader } from '../core/territory.queries.ts';
@@ -122,6 +123,12 @@ export function readActor(row: ActorDbRow, nameOf: FacetNames): Actor {
     ...(row.city ? { city: row.city } : {}),
     ...(row.country ? { country: row.country } : {}),
   };
+}
+
+export async function sourcesById({ db }: Reader, ids: readonly string[]): Promise<Map<string, SourceJson>> {
+  const { rows } = await sql<{ id: string; source: SourceJson }>`${prepared}
+    select id, to_jsonb(s) as source from register.source as s where ${among('id', ids)}`.execute(db);
+  return new Map(rows.map(({ id, source }) => [id, source]));
 }
 
 export function readSource(source: SourceJson): FactSource {

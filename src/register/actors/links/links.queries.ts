@@ -4,14 +4,15 @@ import { shareValues } from '#kit/cache/share-values.ts';
 import { compareTexts, replaceRows } from '#kit/cache/sorted-rows.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { ReadDb } from '#kit/db/database.ts';
-import { among } from '#kit/db/parameters.ts';
-import { readSource, relationWitnesses, type SourceJson } from '../actors/actor.queries.ts';
+import { among, preparedIfFew } from '#kit/db/parameters.ts';
+import { readSource, relationWitnesses, type SourceJson, sourcesById } from '../actors/actor.queries.ts';
 import type { ActorLink, ActorName, FactSource, LinkEnd, Mark } from '../core/actor.rules.ts';
 import { cachedByActor, type Those, thoseActors } from '../core/cache.queries.ts';
+import { listedRows } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { listedFor } from '../core/visibility.queries.ts';
 import type { RelationType } from '../core/vocabulary.rules.ts';
-import { type ActorFilters, countFilters } from '../model/filters.rules.ts';
+import type { ActorFilters } from '../model/filters.rules.ts';
 import type { StandingLink } from '../model/import-plan.rules.ts';
 import { passingRows } from '../search/passing-rows.queries.ts';
 
@@ -98,13 +99,14 @@ type SortedLink = ActorLink & { readonly id: string; readonly from: SortedEnd; r
 
 /** The links of the actors asked for, whatever their dates: rules say which ones hold when. */
 export async function actorLinks(ctx: Reader, filters: ActorFilters): Promise<ActorLinks> {
-  const [rows, all] = [await passingRows(ctx, filters), await territoryLinks(ctx)];
-  if (countFilters(filters) === 0) return { total: rows.length, links: all };
+  const [rows, all] = await Promise.all([passingRows(ctx, filters), territoryLinks(ctx)]);
+  if (rows === (await listedRows(ctx))) return { total: rows.length, links: all };
   const asked = new Set(rows.map((row) => row.id));
-  const endOf = (end: SortedEnd): SortedEnd => (asked.has(end.id) ? end : { ...end, asked: false });
-  const links = all
-    .filter(({ from, to }) => asked.has(from.id) || asked.has(to.id))
-    .map((link) => ({ ...link, from: endOf(link.from), to: endOf(link.to) }));
+  const links = all.flatMap((link) => {
+    const [from, to] = [asked.has(link.from.id), asked.has(link.to.id)];
+    if (from === to) return from ? link : [];
+    return { ...link, from: { ...link.from, asked: from }, to: { ...link.to, asked: to } };
+  });
   return { total: rows.length, links };
 }
 
@@ -139,8 +141,12 @@ async function readLinks(ctx: Reader, those: Those): Promise<SortedLink[]> {
     select r.id, r.type, r.from_id, r.to_id, r.from_date, r.until_date, r.mark, r.source_id, w.sources as witnesses
     from register.standing_relation as r ${relationWitnesses}
     where ${those('r.from_id')} or ${those('r.to_id')}`.execute(ctx.db);
-  const ends = await linkEnds(ctx, new Set(rows.flatMap((row) => [row.from_id, row.to_id])));
-  const sources = await sourcesById(ctx, new Set(rows.map((row) => row.source_id)));
+  if (rows.length === 0) return [];
+  const [ends, stored] = await Promise.all([
+    linkEnds(ctx, [...new Set(rows.flatMap((row) => [row.from_id, row.to_id]))]),
+    sourcesById(ctx, [...new Set(rows.map((row) => row.source_id))]),
+  ]);
+  const sources = new Map([...stored].map(([id, source]) => [id, readSource(source)]));
   return rows.flatMap((row) => {
     const [from, to] = [ends.get(row.from_id), ends.get(row.to_id)];
     if (!from || !to || !(from.asked || to.asked)) return [];
@@ -158,19 +164,11 @@ async function readLinks(ctx: Reader, those: Those): Promise<SortedLink[]> {
   });
 }
 
-async function linkEnds(ctx: Reader, ids: ReadonlySet<string>): Promise<Map<string, SortedEnd>> {
-  const { rows } = await sql<SortedEnd>`
+async function linkEnds(ctx: Reader, ids: readonly string[]): Promise<Map<string, SortedEnd>> {
+  const { rows } = await sql<SortedEnd>`${preparedIfFew(ids)}
     select id, slug, name, kind, sort_name as "sortName", ${owned(ctx)} as asked from register.actor
-    where ${listedFor(ctx)} and ${among('id', [...ids])}`.execute(ctx.db);
+    where ${listedFor(ctx)} and ${among('id', ids)}`.execute(ctx.db);
   return new Map(shareValues(rows).map((row) => [row.id, row]));
-}
-
-async function sourcesById(ctx: Reader, ids: ReadonlySet<string>): Promise<Map<string, FactSource>> {
-  const { rows } = await sql<{ id: string; source: SourceJson }>`
-    select id, to_jsonb(s) as source from register.source as s where ${among('id', [...ids])}`.execute(
-    ctx.db,
-  );
-  return new Map(rows.map((row) => [row.id, readSource(row.source)]));
 }
 
 /** Whether this link still goes from this listed profile. */

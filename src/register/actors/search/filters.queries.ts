@@ -1,10 +1,12 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { movedSectorCodes } from '../actors/subdomains.queries.ts';
+import { listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { smeOrUnknownLabel, unknownSizeKind } from '../core/unknown-size.rules.ts';
 import {
   type ActorFilters,
   type ActorRequest,
+  countFilters,
   type Facet,
   type FacetAsked,
   facets,
@@ -19,6 +21,7 @@ import { searchIndex } from './index/queries.ts';
 import { type Selection, selectActors } from './index/select-actors.rules.ts';
 import { ownFacets, withOwnFilters } from './own-filters.queries.ts';
 import { type FilterNotice, ignoredNotices, readFilters } from './read-filters.rules.ts';
+import { type Counted, wholeCounts } from './whole-counts.queries.ts';
 
 /** An address or a saved view may name a sector that was merged or refiled since. */
 async function withCurrentSectors(ctx: Reader, filters: ActorFilters): Promise<ActorFilters> {
@@ -86,6 +89,7 @@ export async function countActors(ctx: Reader, filters: ActorFilters): Promise<O
 /** It searches too, so call it before `matchedActors`, whose result holds only until the next search. */
 export function countOwnFacets(ctx: Reader, { own = [], ...others }: ActorFilters): Promise<OwnFacet[]> {
   return ownFacets(ctx, own, async () => {
+    if (countFilters(others) === 0) return (await listedRows(ctx)).map((row) => row.rank);
     const { total, ranks } = await matchedActors(ctx, others);
     return ranks('name', new Map(), 0, total);
   });
@@ -93,7 +97,7 @@ export function countOwnFacets(ctx: Reader, { own = [], ...others }: ActorFilter
 
 /** The counts of a selection as the pages show them. */
 export function readCounts(
-  { counts, match, ignored, nameOf, townsOf }: Selection,
+  { counts, match, ignored, nameOf, townsOf }: Counted,
   filters: ActorFilters,
   own: readonly OwnFacet[],
 ): ActorCounts {
@@ -146,8 +150,9 @@ export async function readLooking(
 ): Promise<Looking> {
   const asked = await readCurrentFilters(ctx, params);
   const filters = (await inWords?.(ctx, asked.request.filters)) ?? asked.request.filters;
-  const own = await countOwnFacets(ctx, filters);
-  const counts = readCounts(await matchedActors(ctx, filters), filters, own);
+  const isWhole = countFilters(filters) === 0;
+  const [own, whole] = await Promise.all([countOwnFacets(ctx, filters), isWhole && wholeCounts(ctx)]);
+  const counts = readCounts(whole || (await matchedActors(ctx, filters)), filters, own);
   return {
     request: { ...asked.request, filters: withoutValues(filters, counts.ignored), page: 1 },
     counts,

@@ -82,9 +82,8 @@ function offeredTags(choices: OwnFacet['choices'], applied: readonly OwnFilter[]
 export async function publicFields(ctx: Reader, asked: readonly OwnFilter[] = []): Promise<Field[]> {
   const { kinds, others } = await definedFields(ctx);
   const isAsked = (...keys: string[]): boolean => asked.some(([name]) => keys.includes(name));
-  const hasNeeds = isAsked('need', 'country') || (await currentNeeds(ctx)).length > 0;
-  const hasStages = isAsked('stage') || (await stagesByRank(ctx)).size > 0;
-  const tags = await publicTags(ctx);
+  const [needing, staged, tags] = await Promise.all([currentNeeds(ctx), stagesByRank(ctx), publicTags(ctx)]);
+  const hasNeeds = isAsked('need', 'country') || needing.length > 0;
   const needs = hasNeeds
     ? [
         needField,
@@ -96,7 +95,7 @@ export async function publicFields(ctx: Reader, asked: readonly OwnFilter[] = []
     ...needs,
     ...(isAsked(tagKey) || tags.names.size > 0 ? [tagField(tags)] : []),
     ...kinds,
-    ...(hasStages ? [stageField] : []),
+    ...(isAsked('stage') || staged.size > 0 ? [stageField] : []),
     ...others,
     ...(isAsked(linkedKey) ? [await linkedField(ctx, asked)] : []),
     ...(isAsked(notDomainKey) ? [await notDomainField(ctx, asked)] : []),

@@ -38,7 +38,8 @@ export function publicTagsOf(
   );
   const valuesById = new Map(stored.map(({ id, values }) => [id, values]));
   const names = new Map<string, string>();
-  const rows = listed.flatMap(({ id, rank, subdomains }) => {
+  const mayHaveTags = listed.filter(({ id, subdomains }) => subdomains.length > 0 || valuesById.has(id));
+  const rows = mayHaveTags.flatMap(({ id, rank, subdomains }) => {
     const values = valuesById.get(id);
     const texts = (some: readonly Field[]): string[] =>
       values ? some.flatMap((field) => textsOf(field, values[field.key] ?? null)) : [];

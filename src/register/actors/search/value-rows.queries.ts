@@ -53,7 +53,8 @@ const tagsOf = memoize((listed: readonly ListedRow[]) =>
 );
 
 export async function publicTags(ctx: Reader): Promise<PublicTags> {
-  return tagsOf(await listedRows(ctx))(await storedRows(ctx, await publicKeys(ctx)), await tagSources(ctx));
+  const [listed, stored] = await Promise.all([listedRows(ctx), storedRows(ctx, await publicKeys(ctx))]);
+  return tagsOf(listed)(stored, await tagSources(ctx));
 }
 
 const valuesByStage = new Map<Stage | null, ValuesRow['values']>();

@@ -27,17 +27,18 @@ import { standingFinder } from '#register/actors/figures/standings.queries.ts';
 import { actorLinks } from '#register/actors/links/links.queries.ts';
 import { namedActors } from '#register/actors/logos/batch.queries.ts';
 import { matchQueue, matchTotals } from '#register/actors/matching/queue.queries.ts';
-import { everyActor } from '#register/actors/model/filters.rules.ts';
+import { everyActor, facets } from '#register/actors/model/filters.rules.ts';
 import { localActors } from '#register/actors/model/local-filter.rules.ts';
 import { actorsAbroad } from '#register/actors/places/abroad.queries.ts';
 import { localRows } from '#register/actors/places/local-rows.queries.ts';
 import { sortableFigures } from '#register/actors/search/figure-filters.queries.ts';
-import { countActors } from '#register/actors/search/filters.queries.ts';
+import { countActors, matchedActors } from '#register/actors/search/filters.queries.ts';
 import { linkCounts } from '#register/actors/search/index/queries.ts';
 import { listActors, pageSize } from '#register/actors/search/list.queries.ts';
 import { publicFields } from '#register/actors/search/own-filters.queries.ts';
 import { countUntranslatedSummaries } from '#register/actors/search/summaries.queries.ts';
 import { valueRows } from '#register/actors/search/value-rows.queries.ts';
+import { wholeCounts } from '#register/actors/search/whole-counts.queries.ts';
 import { listedSources } from '#register/actors/sources/queries.ts';
 import { listStale } from '#register/actors/updates/review.queries.ts';
 import { likelyDuplicates, type Submission } from '#register/for-companies/submissions/queries.ts';
@@ -156,6 +157,15 @@ const reads: Record<string, (ctx: Reader) => Promise<unknown>> = {
     Object.values((await countActors(ctx, { ...everyActor, q: 'grenoble' })).facets).map(
       (values) => new Set(values),
     ),
+  wholeCounts: async (ctx) => {
+    const [whole, indexed] = [await wholeCounts(ctx), await matchedActors(ctx, everyActor)];
+    const named = ({ counts, nameOf }: typeof whole) =>
+      new Map(
+        facets.flatMap((one) => [...counts.facets[one].keys()].map((code) => [code, nameOf(one, code)])),
+      );
+    assert.deepEqual([whole.counts, named(whole)], [indexed.counts, named(indexed)]);
+    return whole.counts;
+  },
   links: (ctx) => actorLinks(ctx, everyActor),
   graph: (ctx) =>
     graphView(

@@ -48,8 +48,7 @@ interface CountedYear {
 export const actorYears = keptByArguments(readYears);
 
 async function readYears(ctx: Reader, filters: ActorFilters): Promise<ActorYears> {
-  const rows = await passingRows(ctx, filters);
-  const { links } = await actorLinks(ctx, filters);
+  const [rows, { links }] = await Promise.all([passingRows(ctx, filters), actorLinks(ctx, filters)]);
   const byYear = new Map<number, CountedYear>();
   const yearOf = (date: PartialDate): CountedYear => {
     const year = Number(date.slice(0, 4));

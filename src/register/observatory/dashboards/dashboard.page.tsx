@@ -342,11 +342,12 @@ export async function drawDashboard(visit: Visit, filters: ActorFilters, href: H
     viewPerimeters(visit.ctx),
   ]);
   const slugs = [description, ...board.indicators].flatMap((one) => one?.beside || []);
-  const [published, leading, funding, observatory] = await Promise.all([
+  const [published, leading, funding, observatory, timeline] = await Promise.all([
     figuresOf(visit.ctx, [...new Set(slugs)]),
     leadingLines(visit.ctx, board.filters),
     fundingSection(visit, board),
     observatorySection(visit, board),
+    visit.path === picturePaths.dashboard && timelineSection(visit, board),
   ]);
   const charts = dashboardCharts({ board, leading, lang, href });
   const chartKey = visit.path.endsWith('.svg') ? visit.url.searchParams.get(chartParameter) : null;
@@ -380,7 +381,7 @@ export async function drawDashboard(visit: Visit, filters: ActorFilters, href: H
     body: (
       <>
         <ChartList visit={visit} board={board} charts={charts.filter((one) => one.isMain)} />
-        {visit.path === picturePaths.dashboard && (await timelineSection(visit, board))}
+        {timeline}
         {observatory}
         {board.measured && yearCards}
         <ChartList visit={visit} board={board} charts={charts.filter((one) => !one.isMain)} />

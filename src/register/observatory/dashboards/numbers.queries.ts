@@ -16,6 +16,7 @@ import { type FigureTotal, yearQuantity, yearsOf } from '#register/actors/figure
 import type { ActorFilters, Facet as FacetOfList } from '#register/actors/model/filters.rules.ts';
 import { isAmongSectors, topSectors } from '#register/actors/model/subdomain.rules.ts';
 import { passingRows } from '#register/actors/search/passing-rows.queries.ts';
+import { kindCounts, layerCounts } from '#register/actors/search/whole-counts.queries.ts';
 import type { CountedLine } from './counted-lines.rules.ts';
 import type { TermCounts } from './dashboard.rules.ts';
 import { countTerms, hasOwnTerms } from './terms.queries.ts';
@@ -59,8 +60,6 @@ async function readNumbers(ctx: Reader, filters: ActorFilters): Promise<Dashboar
   return { ...counts, groups: { ...counts.groups, domain }, terms, totals };
 }
 
-const kinds = rowCounter<ListedRow>(byName, (row) => [row.kind]);
-const layers = rowCounter<ListedRow>(byName, (row) => [row.layer ?? unknownValue]);
 const domains = rowCounter<ListedRow>(byName, (row) =>
   topSectors(row).length > 0 ? topSectors(row) : [unknownValue],
 );
@@ -79,8 +78,8 @@ const countsOf = memoize((rows: readonly ListedRow[]): Omit<DashboardNumbers, 't
   return {
     total: rows.length,
     groups: {
-      kind: groupsOf(kinds(rows)),
-      layer: groupsOf(layers(rows)),
+      kind: groupsOf(kindCounts(rows)),
+      layer: groupsOf(layerCounts(rows)),
       domain: groupsOf(domains(rows)),
       commune,
     },

@@ -15,6 +15,7 @@ import {
   readRelations,
   relationIds,
   type SourceJson,
+  sourcesById,
   touchingTerritory,
 } from '#register/actors/actors/actor.queries.ts';
 import type { Actor, ActorRelation } from '#register/actors/core/actor.rules.ts';
@@ -132,7 +133,7 @@ function rowReader(ctx: Reader, { countsLinks, keys }: Wanted): (ranks: readonly
     const rows = rowsInOrder(answer[0] ?? {});
     const cited = new Set(rows.map((row) => row.source_id));
     for (const row of rows) if (row.siren_source_id !== null) cited.add(row.siren_source_id);
-    const sources = [...cited].every((id) => known.has(id)) ? known : await readSources(ctx, [...cited]);
+    const sources = [...cited].every((id) => known.has(id)) ? known : await sourcesById(ctx, [...cited]);
     known = sources;
     for (const row of rows) {
       row.source = present(sources.get(row.source_id), 'an actor has a source');
@@ -140,12 +141,4 @@ function rowReader(ctx: Reader, { countsLinks, keys }: Wanted): (ranks: readonly
     }
     return rows;
   };
-}
-
-async function readSources({ db }: Reader, sourceIds: readonly string[]): Promise<Map<string, SourceJson>> {
-  const { rows } = await sql<{ id: string; source: SourceJson }>`
-    ${prepared} select id, to_jsonb(s) as source from register.source as s where ${among('id', sourceIds)}`.execute(
-    db,
-  );
-  return new Map(rows.map(({ id, source }) => [id, source]));
 }

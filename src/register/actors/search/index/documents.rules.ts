@@ -33,24 +33,24 @@ export interface IndexedActor {
   readonly activeFrom: string | null;
 }
 
-type Values = (actor: IndexedActor) => readonly string[];
+type Has<Key extends keyof IndexedActor> = Pick<IndexedActor, Key>;
 
 /** The values of an actor in each facet: the ones that a filter names, `unknown` where there is none. */
-export const facetValues: { readonly [F in Facet]: Values } = {
-  kind: (actor) => [actor.kind],
-  layer: (actor) => [actor.layer ?? unknownValue],
-  domain: (actor) =>
+export const facetValues = {
+  kind: (actor: Has<'kind'>) => [actor.kind],
+  layer: (actor: Has<'layer'>) => [actor.layer ?? unknownValue],
+  domain: (actor: Has<'domains' | 'subdomains'>) =>
     actor.domains.length + actor.subdomains.length > 0
       ? [...actor.domains, ...actor.subdomains]
       : [unknownValue],
-  commune: (actor) => [actor.communeCode ?? unknownValue],
+  commune: (actor: Has<'communeCode'>) => [actor.communeCode ?? unknownValue],
   // Which reasons, not of what: « member of Minalogic » would make a cell of each place and each cluster. Who has none that counts by
   // itself is unknown, as the page of the perimeter counts it.
-  inclusion: ({ reasons }) => {
+  inclusion: ({ reasons }: Has<'reasons'>) => {
     const known = reasons.filter((one) => nameOf(inclusionReasons, one) !== null);
     return isIncluded(known) ? known : [...known, unknownValue];
   },
-};
+} satisfies Record<Facet, (actor: IndexedActor) => readonly string[]>;
 
 export type FacetChoice = Pick<ActorFilters, Facet>;
 

@@ -36,6 +36,8 @@ function isStatusColumn({ label }: Field): boolean {
   return statusHeading.test(heading) && !otherStatus.test(heading);
 }
 
+const statusColumns = keptDuringEdits(async (ctx) => (await ownFields(ctx)).filter(isStatusColumn));
+
 function saysEnded(field: Field, value: CellValue): boolean {
   const texts = valueList(value).map(
     (one) => field.choices.find(({ code }) => code === one)?.label.fr ?? one,
@@ -46,7 +48,7 @@ function saysEnded(field: Field, value: CellValue): boolean {
 /** The actors that one of the territory's own columns calls closed or bought. */
 const endedByStatus = cachedRows(
   async (ctx: Reader, those: Those): Promise<{ readonly id: string }[]> => {
-    const fields = (await ownFields(ctx)).filter(isStatusColumn);
+    const fields = await statusColumns(ctx);
     if (fields.length === 0) return [];
     const { rows } = await sql<{ id: string; field: string; value: CellValue }>`
       select actor_id as id, field, value from register.standing_own_value
