@@ -17,6 +17,7 @@ const pixelsMax = 25_000_000;
 const pages = {
   workspace: '/mon-espace',
   home: '/',
+  territory: '/territoire',
   duplicates: '/territoire/a-traiter?origine=doublons',
   table: '/territoire/acteurs',
   'table-search': '/territoire/acteurs?q=salon',

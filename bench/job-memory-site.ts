@@ -65,44 +65,44 @@ class LongestWait {
   }
 }
 
-function start(folder: string, databaseUrl: string | null): Promise<Program> {
+function start(folder: string, databaseUrl: string | null, cwd: string): Promise<Program> {
   const heap = heapMegabytes[databaseUrl ? 'server' : 'embedded'];
   // Without the second flag, the young generation is sized for the whole machine.
   const flags = [`--max-old-space-size=${heap}`, `--max-semi-space-size=${heap / 64}`];
   return launch({
     node: process.execPath,
     args: [...flags, 'bin/totem.mjs', 'start', '--empty', '--data', folder],
-    cwd: root,
+    cwd,
     env: { LOG_LEVEL: 'warn', ...(databaseUrl && { DATABASE_URL: databaseUrl }) },
     ready: '/readyz',
   });
 }
 
-async function signInPath(folder: string, databaseUrl: string | null): Promise<string> {
+async function signInPath(folder: string, databaseUrl: string | null, cwd: string): Promise<string> {
   const args = ['bin/totem.mjs', 'sign-in-link', leadEmail, '--data', folder];
   const env = databaseUrl ? { DATABASE_URL: databaseUrl } : {};
-  const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: root, env });
+  const { stdout } = await promisify(execFile)(process.execPath, args, { cwd, env });
   return /\/connexion\/\S+/.exec(stdout)?.[0] ?? assert.fail(stdout);
 }
 
 export class MeasuredSite {
   readonly #signInPath: () => Promise<string>;
   readonly #start: () => Promise<Program>;
-  readonly #cookie: string;
+  readonly cookie: string;
   #program: Program | null = null;
 
-  /** `cookie` is that of the lead's session. */
-  constructor(folder: string, databaseUrl: string | null, cookie: string) {
-    this.#start = () => start(folder, databaseUrl);
-    this.#signInPath = () => signInPath(folder, databaseUrl);
-    this.#cookie = cookie;
+  /** `cookie` is that of the lead's session. `cwd` may name another checkout. */
+  constructor(folder: string, databaseUrl: string | null, cookie: string, cwd = root) {
+    this.#start = () => start(folder, databaseUrl, cwd);
+    this.#signInPath = () => signInPath(folder, databaseUrl, cwd);
+    this.cookie = cookie;
   }
 
   /** A territory with a programme. Its first process, which may build the program, is not the one measured. */
-  static async setUp(folder: string, databaseUrl: string | null): Promise<MeasuredSite> {
-    const first = await start(folder, databaseUrl);
+  static async setUp(folder: string, databaseUrl: string | null, cwd = root): Promise<MeasuredSite> {
+    const first = await start(folder, databaseUrl, cwd);
     const answers = { 'Un programme': true, 'Nom du programme': 'Bench' };
-    return new MeasuredSite(folder, databaseUrl, await setUp(first, answers).finally(first.stop));
+    return new MeasuredSite(folder, databaseUrl, await setUp(first, answers).finally(first.stop), cwd);
   }
 
   /** Its measures, or what went wrong. After a crash, the next job starts the program again. */
@@ -130,7 +130,7 @@ export class MeasuredSite {
   async #measure(program: Program, job: MeasuredJob): Promise<Measures> {
     const [request, signIn] = [new LongestWait(), new LongestWait()];
     const browsers = {
-      lead: timedVisitor(program, request, this.#cookie),
+      lead: timedVisitor(program, request, this.cookie),
       stranger: timedVisitor(program, request),
       signInAgain: async (): Promise<Visitor> => {
         const visitor = timedVisitor(program, request);

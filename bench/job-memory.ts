@@ -1,18 +1,21 @@
 // Peak memory of each long job in the built program, at a share of its limit.
 // Options: SHARES (0.1,1); JOBS (all, or names from job-memory-jobs.ts); HOMES (PostgreSQL, or embedded, or both);
 // HEAP, in MB, for another size of host. JOBS=page runs only the pages, after the two imports that they need.
+// With TOTEM_BENCH_BASELINE, another installed checkout, the JOBS run there and here in turns, ROUNDS times (1), on PostgreSQL.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { loadExpected } from '#journal/definitions.queries.ts';
-import { freshDatabase, postgresServer } from '../test/postgres/server.ts';
+import { analyze, freshDatabase, type PostgresServer, postgresServer } from '../test/postgres/server.ts';
 import { chosenJobs } from './job-memory-jobs.ts';
-import { heapMegabytes, MeasuredSite, type Measures } from './job-memory-site.ts';
+import { heapMegabytes, type MeasuredJob, MeasuredSite, type Measures } from './job-memory-site.ts';
 
 type Say = (line: string) => void;
 
 const shares = (process.env['SHARES'] ?? '0.1,1').split(',').map(Number);
 const homes = (process.env['HOMES'] ?? 'PostgreSQL').split(',');
+const names = process.env['JOBS']?.split(',');
+const baseline = process.env['TOTEM_BENCH_BASELINE'];
 const heads = [
   'Job',
   'Size',
@@ -37,7 +40,9 @@ export async function benchJobMemory(say: Say): Promise<void> {
   if (!server) return say('job-memory: needs a PostgreSQL server');
   const title = `${server.version.split(' ', 2).join(' ')}, a heap of ${heapMegabytes.server} MB`;
   try {
-    for (const share of shares) await measureShare(say, title, share, await freshDatabase(server));
+    for (const share of shares)
+      if (baseline && names) await compareShare(say, title, share, server, baseline);
+      else await measureShare(say, title, share, await freshDatabase(server));
   } finally {
     await server.stop();
   }
@@ -49,10 +54,49 @@ async function measureShare(
   share: number,
   databaseUrl: string | null,
 ): Promise<void> {
-  const jobs = chosenJobs(share, process.env['JOBS']?.split(','));
   const folder = mkdtempSync(join(tmpdir(), 'totem-job-memory-'));
-  const site = await MeasuredSite.setUp(folder, databaseUrl);
-  say(`\n${title}, ${share} of each limit\n| ${heads.join(' | ')} |\n${'|---'.repeat(heads.length)}|`);
+  try {
+    const site = await MeasuredSite.setUp(folder, databaseUrl);
+    await measureJobs(say, `${title}, ${share} of each limit`, site, chosenJobs(share, names));
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+/** The baseline runs the imports once, because it could not open a later format. Each side then starts on a copy. */
+async function compareShare(
+  say: Say,
+  title: string,
+  share: number,
+  server: PostgresServer,
+  other: string,
+): Promise<void> {
+  const jobs = chosenJobs(share, names);
+  const imports = jobs.filter(({ name }) => jobs.some(({ needs }) => needs.includes(name)));
+  const compared = jobs.filter((job) => !imports.includes(job));
+  const [folder, filled] = [mkdtempSync(join(tmpdir(), 'totem-job-memory-')), await freshDatabase(server)];
+  try {
+    const first = await MeasuredSite.setUp(folder, filled, other);
+    await measureJobs(say, `${title}, ${share} of each limit, filled by the baseline`, first, imports);
+    await analyze(filled);
+    for (let round = 1; round <= Number(process.env['ROUNDS'] ?? 1); round += 1)
+      for (const cwd of [other, undefined]) {
+        const copy = await freshDatabase(server, new URL(filled).pathname.slice(1));
+        const site = new MeasuredSite(folder, copy, first.cookie, cwd);
+        await measureJobs(say, `${cwd ? 'The baseline' : 'This checkout'}, round ${round}`, site, compared);
+      }
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+async function measureJobs(
+  say: Say,
+  title: string,
+  site: MeasuredSite,
+  jobs: readonly MeasuredJob[],
+): Promise<void> {
+  say(`\n${title}\n| ${heads.join(' | ')} |\n${'|---'.repeat(heads.length)}|`);
   const failed = new Set<string>();
   try {
     for (const job of jobs) {
@@ -65,7 +109,6 @@ async function measureShare(
     }
   } finally {
     await site.stop();
-    rmSync(folder, { recursive: true, force: true });
   }
 }
 
