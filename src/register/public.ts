@@ -63,6 +63,7 @@ export { hasTimeLeft, type Verdict, verdictOn } from './actors/change/verdict.ru
 export {
   type Confidentiality,
   companiesWithPublicFacts,
+  latestRounds,
   portraitFacts,
   publicBrackets,
   publicFacts,
@@ -107,6 +108,7 @@ export { shippedField } from './actors/fields/describe.rules.ts';
 export type { Field, StoredActor } from './actors/fields/field.rules.ts';
 export { actorFields } from './actors/fields/queries.ts';
 export type { YearBracket } from './actors/figures/data/bracket.rules.ts';
+export { type FiguresById, publicFiguresById } from './actors/figures/data/cache.queries.ts';
 export { noFacts } from './actors/figures/data/count-once.rules.ts';
 export {
   type Company,
@@ -155,7 +157,6 @@ export {
   type DirectoryMeasure,
   measuredActors,
   measureTerritory,
-  slugsBasedHere,
 } from './actors/figures/measure.queries.ts';
 export {
   countsAsCompany,
@@ -168,7 +169,7 @@ export {
   type Standing,
   standingOf,
 } from './actors/figures/measure.rules.ts';
-export { standingFinder } from './actors/figures/standings.queries.ts';
+export { readStandings } from './actors/figures/standings.queries.ts';
 export { territoryWords } from './actors/figures/territory-definitions.rules.ts';
 export { perimeterName } from './actors/figures/territory-totals.rules.ts';
 export {

@@ -10,8 +10,8 @@ import {
   presentationGaps,
   publicFacts,
   readPresentations,
+  readStandings,
   selectableAmong,
-  standingFinder,
 } from '#register/public.ts';
 import type { Owner } from '../core/cohort.rules.ts';
 import { type Check, missingHeadcount, oldFigures } from './checks.rules.ts';
@@ -23,14 +23,14 @@ async function identityChecks(ctx: Ctx, companies: readonly ListedCompany[], lan
   const { open, later } = (await listDuplicates(ctx)).byVerdict;
   const ids = companies.map((one) => one.id);
   const places = await otherPlaces(ctx, ids, lang);
-  const standingOf = await standingFinder(ctx, ids);
+  const standings = await readStandings(ctx, ids);
   const found: Found[] = [];
   for (const { a, b } of [...open, ...later]) {
     if (places.has(a.id)) found.push([a.id, { kind: 'duplicate', slug: b.slug, name: b.name }]);
     if (places.has(b.id)) found.push([b.id, { kind: 'duplicate', slug: a.slug, name: a.name }]);
   }
   for (const id of ids) {
-    const [others = [], standing] = [places.get(id), standingOf(id)];
+    const [others = [], standing] = [places.get(id), standings.get(id)];
     for (const place of others) found.push([id, { kind: 'elsewhere', ...place }]);
     if (others.length === 0 && standing && !isBasedHere(standing)) found.push([id, { kind: 'notLocal' }]);
   }

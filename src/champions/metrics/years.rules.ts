@@ -16,7 +16,10 @@ function latestWidelyKnown(years: readonly number[]): number | undefined {
   return widelyKnown(counts).sort((a, b) => b.year - a.year)[0]?.year;
 }
 
-export function dataYears(companies: readonly Company[], thisYear: number): DataYears {
+export function dataYears(all: readonly Company[], thisYear: number): DataYears {
+  const companies = all.filter(
+    ({ facts, brackets }) => brackets || facts.turnover.length + facts.headcount.length > 0,
+  );
   const isAllowed = (year: number): boolean => year >= 1990 && year <= thisYear;
   const latest = (years: readonly number[]): number | undefined =>
     latestWidelyKnown(years.filter((year) => year < thisYear)) ?? latestWidelyKnown(years);

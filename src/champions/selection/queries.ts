@@ -1,8 +1,8 @@
 import { sql } from 'kysely';
 import { cached } from '#journal/public.ts';
-import { memoize } from '#kit/base/memoize.ts';
 import { requireRoom } from '#kit/base/memory-room.ts';
-import { createCache } from '#kit/cache/cache.ts';
+import { pause } from '#kit/base/sequence.ts';
+import { forEachInSteps, runStepsWithPauses } from '#kit/base/steps.ts';
 import { keepAlive } from '#kit/cache/in-use.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -14,9 +14,8 @@ import {
   isActiveOn,
   membershipFields,
   placeOf,
-  selectableCompanies,
+  readStandings,
   sharedSirenHolders,
-  standingFinder,
 } from '#register/public.ts';
 import type { Owner } from '../core/cohort.rules.ts';
 import type { Decision } from '../evaluator/select.rules.ts';
@@ -101,7 +100,9 @@ export async function computeRun(
     return hand ? { ...one, hand } : one;
   });
   requireRoom(decided.length, bytesPerDecision);
+  await pause();
   const run = runSelection(withFieldLabels(content, fields), decided);
+  await pause();
   const current = { ...run, contenders: contendersOf(run), ...examined };
   keepAlive(run.decisions, current);
   return current;
@@ -131,49 +132,41 @@ async function measureCompanies(
   const isAssessed = factsNamed(content).some((fact) => metricOf(fact).assessed);
   const assessed = isAssessed ? await readAssessments(ctx, owner) : null;
   const tested = await measureFields(ctx, owner, content);
-  const measure = await measurers.get(JSON.stringify(content), '', async () => companyMeasurer(content));
-  const shared = measureSharer();
-  const measured = companies.map((company, at): Measured => {
-    if (at % 1000 === 0) requireRoom(companies.length - at);
-    const [own, answers] = [measure(company), assessed?.get(company.id)];
-    const tests = tested.get(company.id);
-    if (answers === undefined && tests === undefined) return own;
-    const named = Object.entries({ ...answers, ...tests }).filter(([fact]) =>
-      Object.hasOwn(own.measures, fact),
-    );
-    return {
-      id: own.id,
-      region: own.region,
-      measures: shared(Object.assign({}, own.measures, Object.fromEntries(named))),
-    };
-  });
-  requireRoom(companies.length);
+  const measure = companyMeasurer(content);
+  const measured: Measured[] = [];
   const actors = new Map<string, RunActor>();
-  for (const company of companies) actors.set(company.id, runActorOf(company));
+  await runStepsWithPauses(
+    forEachInSteps(companies, (company, at) => {
+      if (at % 1000 === 0) requireRoom(companies.length - at);
+      measured.push(measure(company, assessed?.get(company.id), tested.get(company.id)));
+      actors.set(company.id, runActorOf(company));
+    }),
+  );
   return { measured, actors, sharedSirens, sameSirens: same.map((own) => own.map((one) => one.name)) };
 }
 
-/** Each holds every company's measures, so it must give way when memory is short. */
-const measurers = createCache<(company: Company) => Measured>(2);
+type Measures = Measured['measures'];
 
-/** Measures a company once: it stays the same object until it changes. */
-function companyMeasurer(content: RuleSet['content']): (company: Company) => Measured {
+/** `answers` and `tests` give the facts that the register's figures do not. */
+function companyMeasurer(
+  content: RuleSet['content'],
+): (
+  company: Company & Partial<Pick<NetworkCompany, 'hasTotalsOnly'>>,
+  answers?: Measures,
+  tests?: Measures,
+) => Measured {
   const facts = factsNamed(content).map((fact) => ({ fact, measure: measurerOf(fact, content) }));
   const shared = measureSharer();
   const needsRegion = content.tracks.some((one) => one.ranking?.minimumPerRegion);
-  return memoize((company: Company & Partial<Pick<NetworkCompany, 'hasTotalsOnly'>>): Measured => {
+  return (company, answers, tests) => {
     const measures: Partial<Record<FactName, Measure>> = {};
     for (const { fact, measure } of facts)
       measures[fact] =
         company.hasTotalsOnly && (fact === 'acquired' || fact === 'ipo_amount')
           ? { value: null, gap: 'not_recorded' }
-          : measure(company);
-    return {
-      id: company.id,
-      region: needsRegion ? regionOf(company) : null,
-      measures: shared(measures),
-    };
-  });
+          : (tests?.[fact] ?? answers?.[fact] ?? measure(company));
+    return { id: company.id, region: needsRegion ? regionOf(company) : null, measures: shared(measures) };
+  };
 }
 
 /** The results of the criteria on fields and of `counts_here`, by actor id and fact. */
@@ -181,9 +174,9 @@ async function measureFields(
   { db }: Reader,
   owner: Owner,
   rules: RuleSet['content'],
-): Promise<Map<string, Measured['measures']>> {
+): Promise<Map<string, Measures>> {
   const tests = everyCriterion(rules).flatMap(({ fact, test }) => (test ? [{ fact, test }] : []));
-  const measures = new Map<string, Measured['measures']>();
+  const measures = new Map<string, Measures>();
   const needsStanding = factsNamed(rules).includes('counts_here');
   if (tests.length === 0 && !needsStanding) return measures;
   const shared = measureSharer();
@@ -192,11 +185,12 @@ async function measureFields(
     const territory = kind === 'territory' ? await findScope({ db }, 'territory', id) : null;
     if (!territory) continue;
     if (needsStanding) {
-      const standingOf = await standingFinder({ db, territory });
-      for (const company of await selectableCompanies({ db, territory })) {
-        const standing = standingOf(company.id);
-        if (standing) measures.set(company.id, shared({ counts_here: countsHere(standing) }));
-      }
+      const byStanding = new Map<string, Measures>();
+      for (const [actorId, standing] of await readStandings({ db, territory }))
+        measures.set(
+          actorId,
+          byStanding.getOrInsertComputed(standing, () => ({ counts_here: countsHere(standing) })),
+        );
     }
     if (tests.length === 0) continue;
     const [fields, actors] = [

@@ -3,26 +3,19 @@ import type { Measure } from '../metrics/measure.rules.ts';
 
 type Measures = Partial<Record<string, Measure>>;
 
-function hasSameValues<Value extends object>(a: Value, b: Value): boolean {
-  for (const key in a) if (a[key] !== b[key]) return false;
-  for (const key in b) if (!(key in a)) return false;
-  return true;
-}
-
-/** A function that gives equal measures which it saw lately, in place of those given. It may change the object that it is given. */
+/** A function that gives equal measures which it saw before, in place of those given. It may change the object that it is given. */
 export function measureSharer(): (measures: Measures) => Measures {
-  const lastByFact: Measures = {};
-  let lastWithoutSource: Measures = {};
+  const [single, whole] = [new Map<string, Measure | undefined>(), new Map<string, Measures>()];
   return (measures) => {
-    let hasSource = false;
+    let [key, hasSource] = ['', false];
     for (const fact in measures) {
-      const [own, last] = [measures[fact], lastByFact[fact]];
-      if (own?.sources) hasSource = true;
-      else if (own && last && hasSameValues(own, last)) measures[fact] = last;
-      else lastByFact[fact] = own;
+      const own = measures[fact];
+      hasSource ||= own?.sources !== undefined;
+      if (own?.sources) continue;
+      const text = JSON.stringify(own);
+      measures[fact] = single.getOrInsert(text, own);
+      key += fact + text;
     }
-    if (hasSource) return measures;
-    if (!hasSameValues(measures, lastWithoutSource)) lastWithoutSource = measures;
-    return lastWithoutSource;
+    return hasSource ? measures : whole.getOrInsert(key, measures);
   };
 }

@@ -56,6 +56,7 @@ export function formatShortDate(date: PartialDate, lang: Lang): string {
 
 /** First day the date can mean, for sorting and intervals. */
 export function earliestDay(date: PartialDate): string {
+  if (date.length === 10) return date;
   const [year, month = '01', day = '01'] = date.split('-');
   return `${year}-${month}-${day}`;
 }

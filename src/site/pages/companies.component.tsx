@@ -8,7 +8,6 @@ import { ClosedTag, Logo } from '#register/parts.tsx';
 import {
   type Actor,
   actorLogos,
-  companiesWithPublicFacts,
   type FactsByType,
   type Finding,
   factKinds,
@@ -17,24 +16,25 @@ import {
   headcountText,
   headlineOf,
   headlineText,
+  latestRounds,
   listedActors,
   type Measured,
   measureTerritory,
   noFacts,
   placeText,
   portraitFacts,
+  publicFiguresById,
   publicPurchases,
   purchaseText,
   type StoredLogo,
   sentenceOf,
-  slugsBasedHere,
   summaryIn,
   territoryWords,
   youngestCompanies,
 } from '#register/public.ts';
 import type { Section } from '../core/page.rules.ts';
 import { highlightWords } from './highlights.messages.ts';
-import { companiesAmong, companiesShown, latestRounds, leadingCompanies } from './highlights.rules.ts';
+import { companiesShown, leadingCompanies, roundsShown } from './highlights.rules.ts';
 
 /** What an automatic section shows, with the title that it has until the team gives one. */
 export interface Highlight {
@@ -96,7 +96,7 @@ export async function champions(
     };
   }
   const measured = await measureTerritory(ctx, day);
-  const { by, slugs: leaders } = leadingCompanies(measured, await companiesWithPublicFacts(ctx));
+  const { by, slugs: leaders } = leadingCompanies(measured, await publicFiguresById(ctx));
   const slugs = by === 'listed' ? await youngestCompanies(ctx, count) : leaders.slice(0, count);
   if (slugs.length === 0) return null;
   const [actors, logos, facts] = await Promise.all([
@@ -187,8 +187,7 @@ async function companyCards({ visit, companies, first }: CardsProps): Promise<VN
 /** The latest public rounds of the territory's companies. Each leads to its source. */
 export async function rounds(visit: Visit): Promise<Highlight | null> {
   const { ctx, lang } = visit;
-  const companies = companiesAmong(await companiesWithPublicFacts(ctx), await slugsBasedHere(ctx));
-  const latest = latestRounds(companies, civilDay(ctx.now()));
+  const latest = await latestRounds(ctx, civilDay(ctx.now()), roundsShown);
   if (latest.length === 0) return null;
   const logos = await actorLogos(
     ctx,

@@ -1,24 +1,35 @@
 import { type RawBuilder, sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
 import { memoize } from '#kit/base/memoize.ts';
+import { requireRoom } from '#kit/base/memory-room.ts';
 import { compareTexts } from '#kit/cache/sorted-rows.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { earliestDay } from '#kit/dates/partial-date.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { namedActors } from '../actors/finder.queries.ts';
 import type { ActorName } from '../core/actor.rules.ts';
-import { cachedForActors, cachedRows, idsOfSlugs, type Those, thoseActors } from '../core/cache.queries.ts';
-import { byName, type ListedRow } from '../core/listed.queries.ts';
+import { cachedForActors, idsOfSlugs, thoseActors } from '../core/cache.queries.ts';
+import { keptByArguments } from '../core/last-change.queries.ts';
+import { byName, type ListedRow, listedRows } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { listedFor, publicReader, teamReader, visibleTo } from '../core/visibility.queries.ts';
 import { headcountBrackets, type YearBracket } from '../figures/data/bracket.rules.ts';
-import { figureDependencies, figuresOfListed } from '../figures/data/cache.queries.ts';
+import {
+  figuresById,
+  type HeldFigures,
+  privateFigureRows,
+  publicFigureRows,
+  publicFiguresById,
+} from '../figures/data/cache.queries.ts';
 import { noFacts } from '../figures/data/count-once.rules.ts';
 import {
   type Company,
+  type CompanyFact,
   companyKinds,
   type FactContent,
   type FactsByType,
   type FactType,
+  isYearTotal,
   type Party,
 } from '../figures/data/fact.rules.ts';
 import {
@@ -29,65 +40,78 @@ import {
   readFiguresAs,
 } from '../figures/data/figures.queries.ts';
 import { type ActorFigures, raisedToDate } from '../figures/data/figures.rules.ts';
-import { localRows } from '../places/local-rows.queries.ts';
+import { isBasedHere, standingOf } from '../figures/measure.rules.ts';
+import { countedPerimeter, localRows } from '../places/local-rows.queries.ts';
 import { type ListedSource, listedSources } from '../sources/queries.ts';
 
 type CompanyWithBrackets = Company & { readonly brackets?: readonly YearBracket[] };
-type SortedCompany = CompanyWithBrackets & { readonly sortName: string };
+type CompanyRow = Omit<Company, 'facts' | 'domains'> & Pick<ListedRow, 'domains'>;
+type Figures = readonly HeldFigures[];
 
-const companies = cachedRows(
-  async (ctx: Reader, those: Those, audience: Audience) => {
-    const rows = await readCompanyRows(ctx, those, listedFor(ctx));
-    const all = withFigures(
-      rows,
-      await figuresOfListed(
-        ctx,
-        audience,
-        rows.map((row) => row.id),
-      ),
-    );
-    return audience === 'team'
-      ? all
-      : all.filter(
-          ({ facts }) => raisedToDate in facts || Object.values(facts).some((one) => one.length > 0),
-        );
-  },
-  { ...figureDependencies, compare: byName, hasTeamCopy: true },
-);
-
-type CompanyRow = Omit<SortedCompany, 'facts'>;
-
-async function readCompanyRows(ctx: Reader, those: Those, state: RawBuilder<boolean>): Promise<CompanyRow[]> {
-  const { rows } = await sql<CompanyRow>`
+/** By name. */
+async function readCompanies(
+  ctx: Reader,
+  ids: readonly string[],
+  state: RawBuilder<boolean>,
+  audience: Audience,
+): Promise<Company[]> {
+  const { rows } = await sql<CompanyRow & Pick<ListedRow, 'sortName'>>`
     select id, slug, name, kind, siren, commune_code as "communeCode", domains, active_from as "activeFrom",
       active_until as "activeUntil", sort_name as "sortName"
-    from register.actor where ${state} and ${owned(ctx)} and ${those('id')}`.execute(ctx.db);
-  return rows;
+    from register.actor where ${state} and ${owned(ctx)} and ${thoseActors(ids)('id')}`.execute(ctx.db);
+  const figures = await readFigures(ctx, audience, ids);
+  return withFigures(rows.sort(byName), (id) => figures.get(id));
 }
 
 function withFigures(
   rows: readonly CompanyRow[],
-  figures: ReadonlyMap<string, ActorFigures>,
-): SortedCompany[] {
-  return rows.flatMap((row) => {
-    const { facts = noFacts, years = [] } = figures.get(row.id) ?? {};
-    if (!companyKinds.includes(row.kind) && Object.values(facts).every((one) => one.length === 0)) return [];
-    const brackets = headcountBrackets(years);
-    return Object.assign(row, brackets.length > 0 ? { facts, brackets } : { facts });
-  });
+  figuresOf: (id: string) => ActorFigures | undefined,
+): CompanyWithBrackets[] {
+  requireRoom(rows.length);
+  const companies: CompanyWithBrackets[] = [];
+  for (const { id, slug, name, kind, siren, communeCode, domains, activeFrom, activeUntil } of rows) {
+    const { facts = noFacts, years } = figuresOf(id) ?? {};
+    if (!companyKinds.includes(kind) && Object.values(facts).every((one) => one.length === 0)) continue;
+    const company = {
+      id,
+      slug,
+      name,
+      kind,
+      siren,
+      communeCode,
+      domains,
+      activeFrom,
+      activeUntil,
+      facts,
+    } as Company;
+    const brackets = years ? headcountBrackets(years) : [];
+    companies.push(brackets.length > 0 ? Object.assign(company, { brackets }) : company);
+  }
+  return companies;
 }
+
+function withTeamFigures(rows: readonly ListedRow[], shown: Figures, hidden: Figures): CompanyWithBrackets[] {
+  const [first, second] = [figuresById(hidden), figuresById(shown)];
+  return withFigures(rows, (id) => first.get(id) ?? second.get(id));
+}
+
+const keptForTeam = memoize((rows: readonly ListedRow[], shown: Figures) =>
+  memoize((hidden: Figures) => withTeamFigures(rows, shown, hidden)),
+);
 
 /**
  * The territory's companies, and any other actor with a fact, by name. It holds confidential facts and team-only actors: use it
  * for the territory's team only.
  */
-export function companiesWithConfidentialFacts(ctx: Reader): Promise<readonly Company[]> {
-  return companies(teamReader(ctx), 'team');
+export async function companiesWithConfidentialFacts(ctx: Reader): Promise<readonly Company[]> {
+  const rows = await listedRows(teamReader(ctx));
+  return keptForTeam(rows, await publicFigureRows(ctx))(await privateFigureRows(ctx));
 }
 
 /** The same without the team-only actors, for a selection: its result is published. */
-export function selectableCompanies(ctx: Reader): Promise<readonly CompanyWithBrackets[]> {
-  return companies(publicReader(ctx), 'team');
+export async function selectableCompanies(ctx: Reader): Promise<readonly CompanyWithBrackets[]> {
+  const [rows, shown] = await Promise.all([listedRows(publicReader(ctx)), publicFigureRows(ctx)]);
+  return withTeamFigures(rows, shown, await privateFigureRows(ctx));
 }
 
 /** The same among these slugs, without reading the others. */
@@ -95,13 +119,20 @@ export async function selectableAmong(ctx: Reader, slugs: readonly string[]): Pr
   const { rows: named } = await sql<{ id: string }>`${idsOfSlugs(slugs)}`.execute(ctx.db);
   const ids = named.map(({ id }) => id);
   const reader = publicReader(ctx);
-  const rows = await readCompanyRows(reader, thoseActors(ids), listedFor(reader));
-  return withFigures(rows, await readFigures(reader, 'team', ids)).sort(byName);
+  return readCompanies(reader, ids, listedFor(reader), 'team');
 }
 
+const keptForPublic = memoize((rows: readonly ListedRow[], shown: Figures) => {
+  const figures = figuresById(shown);
+  return withFigures(
+    rows.filter(({ id }) => figures.has(id)),
+    (id) => figures.get(id),
+  ).filter(({ facts }) => raisedToDate in facts || Object.values(facts).some((one) => one.length > 0));
+});
+
 /** Those that have a public fact, as anybody may see them. */
-export function companiesWithPublicFacts(ctx: Reader): Promise<readonly Company[]> {
-  return companies(ctx, 'public');
+export async function companiesWithPublicFacts(ctx: Reader): Promise<readonly Company[]> {
+  return keptForPublic(await listedRows(publicReader(ctx)), await publicFigureRows(ctx));
 }
 
 /** The slugs of the territory's active companies that began last. */
@@ -116,14 +147,29 @@ const youngestOf = memoize((rows: readonly ListedRow[], count: number): ListedRo
     .slice(0, count),
 );
 
+/** The latest public rounds of the companies that are based in the territory. Those of one date are by name. */
+export const latestRounds = keptByArguments(async (ctx: Reader, day: string, count: number) => {
+  const [rows, figures, perimeter] = await Promise.all([
+    listedRows(ctx),
+    publicFiguresById(ctx),
+    countedPerimeter(ctx),
+  ]);
+  let latest: { readonly company: ListedRow; readonly fact: CompanyFact }[] = [];
+  for (const company of rows)
+    for (const fact of figures.get(company.id)?.facts.round ?? []) {
+      const isOlder = fact.date <= (latest[count - 1]?.fact.date ?? '');
+      if (isOlder || isYearTotal(fact) || earliestDay(fact.date) > day) continue;
+      if (!isBasedHere(standingOf({ ...company, headcounts: [] }, perimeter))) continue;
+      latest = [...latest, { company, fact }]
+        .sort((a, b) => compareTexts(b.fact.date, a.fact.date))
+        .slice(0, count);
+    }
+  return latest;
+});
+
 /** These companies, archived or not, without a cache. It is for the territory's team only, whatever the audience. */
-export async function companiesById(
-  ctx: Reader,
-  ids: readonly string[],
-  audience: Audience,
-): Promise<Company[]> {
-  const rows = await readCompanyRows(ctx, thoseActors(ids), sql`true`);
-  return withFigures(rows, await readFigures(ctx, audience, ids)).sort(byName);
+export function companiesById(ctx: Reader, ids: readonly string[], audience: Audience): Promise<Company[]> {
+  return readCompanies(ctx, ids, sql`true`, audience);
 }
 
 async function factsBySlug(

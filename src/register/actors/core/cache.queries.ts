@@ -8,7 +8,7 @@ import { requireRoom } from '#kit/base/memory-room.ts';
 import { pinnedRecentResults } from '#kit/base/recent-results.ts';
 import { pause } from '#kit/base/sequence.ts';
 import { runStepsWithPauses, sortInSteps } from '#kit/base/steps.ts';
-import { type Cache, createCache } from '#kit/cache/cache.ts';
+import { type Cache, createCache, createPinnedCache } from '#kit/cache/cache.ts';
 import { keepAlive } from '#kit/cache/in-use.ts';
 import { shareValues } from '#kit/cache/share-values.ts';
 import { compareTexts, exchangeRows, placeOf } from '#kit/cache/sorted-rows.ts';
@@ -54,6 +54,8 @@ interface ActorRead<Args extends readonly unknown[], Value> {
   readonly limit?: number;
   /** With it, `limit` is the total size of those values. */
   readonly sizeOf?: (value: Value) => number;
+  /** See `createPinnedCache`. */
+  readonly isPinned?: boolean;
   /** A `teamReader` gets a value of its own, with the team-only actors. */
   readonly hasTeamCopy?: boolean | undefined;
   load(ctx: Reader, ...args: Args): Promise<Value>;
@@ -82,7 +84,7 @@ export function cachedByActor<Args extends readonly unknown[], Value>(
     const load = (): Promise<Value> => read.load(ctx, ...args);
     const series = `${changes.series}${reloadedAt?.hash ?? ''}`;
     const cache = cachesOf(ctx.db)(cacheKey(ctx, ctx.seesTeamOnly === true), () =>
-      createCache<Value>(read.limit ?? 4, read.sizeOf),
+      (read.isPinned ? createPinnedCache : createCache)<Value>(read.limit ?? 4, read.sizeOf),
     );
     return cache.get(JSON.stringify(args), `${series} ${step}`, load, ({ value, version }) => {
       const [lastSeries, lastStep] = version.split(' ');
@@ -309,6 +311,9 @@ export function cachedCounts<Value extends string, Args extends readonly unknown
     return { byRank, counts: new Map([...counts].filter(([, count]) => count > 0)) };
   };
   const counted = cachedByActor<Args, Counted>({
+    // Eight bytes for each actor, which take seconds to count again.
+    isPinned: true,
+    limit: 2,
     load: (ctx, ...args) => recount({ byRank: [], counts: new Map() }, thoseActors(), ctx, ...args),
     update: async (before, changed, ctx, ...args) =>
       changed.size === 0 ? before : recount(before, thoseActors(changed), ctx, ...args),

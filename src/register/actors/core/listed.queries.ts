@@ -16,6 +16,7 @@ export interface ListedRow extends ActorName {
   readonly rank: number;
   readonly sortName: string;
   readonly kind: Kind;
+  readonly siren: string | null;
   readonly layer: string | null;
   readonly domains: readonly string[];
   readonly subdomains: readonly string[];
@@ -60,8 +61,8 @@ export async function hasListed(ctx: Reader): Promise<boolean> {
 export const listedRows = cachedRows(
   async (ctx: Reader, those: Those): Promise<ListedRow[]> => {
     const { rows } = await sql<ListedRow>`
-      select id, rank, slug, name, sort_name as "sortName", kind, layer, domains, subdomains, commune, commune_code as "communeCode",
-        active_from as "activeFrom", active_until as "activeUntil", country,
+      select id, rank, slug, name, sort_name as "sortName", kind, siren, layer, domains, subdomains, commune,
+        commune_code as "communeCode", active_from as "activeFrom", active_until as "activeUntil", country,
         ${countingOf(those)} as counting
       from register.actor where ${listedFor(ctx)} and ${owned(ctx)} and ${those('id')}`.execute(ctx.db);
     return rows;

@@ -1,4 +1,5 @@
 import { sql } from 'kysely';
+import { cached } from '#journal/public.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { mapWithPauses, withPauses } from '#kit/base/sequence.ts';
 import { runStepsWithPauses, sortInSteps } from '#kit/base/steps.ts';
@@ -11,8 +12,7 @@ import { profilesNow, profilesPrint } from '../actors/lookup.queries.ts';
 import { type ActorReadings, actorReadings, type FieldTold, tellFields } from '../actors/values.queries.ts';
 import { mergedValues } from '../actors/values.rules.ts';
 import { cachedByActor, thoseActors, thoseInBatches } from '../core/cache.queries.ts';
-import { keptUntilAct } from '../core/last-change.queries.ts';
-import { owned, type Reader } from '../core/territory.queries.ts';
+import { cacheKey, owned, type Reader } from '../core/territory.queries.ts';
 import { teamReader } from '../core/visibility.queries.ts';
 import { type MergedLinks, mergedLinks } from '../links/links.rules.ts';
 import type { MergedFrom } from '../model/actor-fields.rules.ts';
@@ -170,7 +170,17 @@ export interface DuplicateList {
 }
 
 /** The pairs that may be one, each with what the team said of it. */
-export const listDuplicates = keptUntilAct(async (ctx): Promise<DuplicateList> => {
+export const listDuplicates: (ctx: Reader) => Promise<DuplicateList> = cached({
+  dependsOn: ['register'],
+  key: cacheKey,
+  // The first page counts them: without this short list, it would index every actor again whenever memory was short.
+  isPinned: true,
+  limit: 5000,
+  sizeOf: ({ byVerdict: { open, later, apart } }) => 1 + open.length + later.length + apart.length,
+  load: readDuplicates,
+});
+
+async function readDuplicates(ctx: Reader): Promise<DuplicateList> {
   const { actors, pairs } = await foundPairs(ctx);
   const said = new Map((await pairsSaid(ctx.db)).map((one) => [`${one.low} ${one.high}`, one]));
   const judged = new Set([...said.values()].flatMap(({ low, high }) => [low, high]));
@@ -181,7 +191,7 @@ export const listDuplicates = keptUntilAct(async (ctx): Promise<DuplicateList> =
     byVerdict[verdict].push(own && verdict !== 'open' ? { ...pair, saidAt: own.at } : pair);
   }
   return { actors, byVerdict };
-});
+}
 
 export interface PairSide {
   readonly profile: ActorProfile;

@@ -1,5 +1,4 @@
 import { type RawBuilder, sql } from 'kysely';
-import { memoize } from '#kit/base/memoize.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { inBatches } from '#kit/formats/csv-stream.ts';
@@ -15,7 +14,7 @@ import { type ActorFilters, countFilters } from '../model/filters.rules.ts';
 import { matchedActors } from '../search/filters.queries.ts';
 import { passingRows } from '../search/passing-rows.queries.ts';
 import { asTotalled, indicatorOfYear, type TypedIndicator, withBuiltIn } from './built-in.rules.ts';
-import { type FiguresRow, publicFigureRows } from './data/cache.queries.ts';
+import { publicFiguresById } from './data/cache.queries.ts';
 import { noFacts } from './data/count-once.rules.ts';
 import type { FactsByType } from './data/fact.rules.ts';
 import { type Audience, readFigures } from './data/figures.queries.ts';
@@ -169,12 +168,9 @@ export interface ActorWithFigures extends ActorName {
   readonly years: readonly YearFigures[];
 }
 
-const figuresById = memoize((rows: readonly FiguresRow[]) => new Map(rows.map((one) => [one.id, one])));
-
 /** The actors that pass the filters, by name, each with its public figures: what totals and comparisons are made from. */
 export async function listedFigures(ctx: Reader, filters: ActorFilters): Promise<ActorWithFigures[]> {
-  const [rows, figures] = await Promise.all([passingRows(ctx, filters), publicFigureRows(ctx)]);
-  const read = figuresById(figures);
+  const [rows, read] = await Promise.all([passingRows(ctx, filters), publicFiguresById(ctx)]);
   return rows.map(({ id, slug, name, activeUntil }) => ({
     slug,
     name,

@@ -11,7 +11,7 @@ import { type ActorFilters, everyActor } from '../model/filters.rules.ts';
 import type { CountedPerimeter } from '../places/in-perimeter.rules.ts';
 import { countedPerimeter } from '../places/local-rows.queries.ts';
 import { passingRows } from '../search/passing-rows.queries.ts';
-import { type FiguresRow, publicFigureRows } from './data/cache.queries.ts';
+import { type FiguresRow, figuresById, publicFigureRows } from './data/cache.queries.ts';
 import type { YearFigures } from './data/figures.rules.ts';
 import {
   isBasedHere,
@@ -20,18 +20,18 @@ import {
   standingOf,
   type TerritoryMeasure,
 } from './measure.rules.ts';
-import { type MeasuredActor, type MeasuredFigures, measuredFigures } from './measured-figures.rules.ts';
+import { type MeasuredActor, measuredFigures } from './measured-figures.rules.ts';
 
 type Rows = readonly ListedRow[];
 type Actors = readonly MeasuredActor[];
 
 const bytesPerActor = 250;
 const noYears: readonly YearFigures[] = [];
-const keptFigures = memoize((years: readonly YearFigures[]): MeasuredFigures => measuredFigures(years));
+const noFigures = measuredFigures(noYears);
 
 function measuredActor(row: ListedRow, years: readonly YearFigures[]): MeasuredActor {
   const { id, slug, kind, communeCode, country, counting } = row;
-  const { headcounts, localJobs, raised } = keptFigures(years);
+  const { headcounts, localJobs, raised } = years === noYears ? noFigures : measuredFigures(years);
   return {
     id,
     slug,
@@ -57,18 +57,15 @@ function measuredText(rows: Rows): string {
     .join();
 }
 
-const joinedWith = memoize((figures: readonly FiguresRow[]) => ({
-  years: new Map(figures.map((one) => [one.id, one.years])),
-  lists: new WeakMap<Rows, Actors>(),
-}));
+const joinedWith = memoize((_figures: readonly FiguresRow[]) => new WeakMap<Rows, Actors>());
 
 /** Each is searched for in the list, which for so few is quicker than making the list again. */
 const replacedMax = 8;
 
 /** The array stays the same after an edit that changes nothing which is measured. */
 function withFigures(rows: Rows, figures: readonly FiguresRow[]): Actors {
-  const { years, lists } = joinedWith(figures);
-  const actorOf = (row: ListedRow): MeasuredActor => measuredActor(row, years.get(row.id) ?? noYears);
+  const [byId, lists] = [figuresById(figures), joinedWith(figures)];
+  const actorOf = (row: ListedRow): MeasuredActor => measuredActor(row, byId.get(row.id)?.years ?? noYears);
   const afterEdit = (): Actors | null => {
     const difference = differenceOf(rows);
     const before = lists.get(difference?.before.deref() ?? []);

@@ -23,7 +23,7 @@ import { portraitFigures } from '#register/actors/figures/figures.queries.ts';
 import { usedIndicators } from '#register/actors/figures/indicators.queries.ts';
 import { slugsBasedHere } from '#register/actors/figures/measure.queries.ts';
 import { isBasedHere } from '#register/actors/figures/measure.rules.ts';
-import { standingFinder } from '#register/actors/figures/standings.queries.ts';
+import { readStandings } from '#register/actors/figures/standings.queries.ts';
 import { actorLinks } from '#register/actors/links/links.queries.ts';
 import { namedActors } from '#register/actors/logos/batch.queries.ts';
 import { matchQueue, matchTotals } from '#register/actors/matching/queue.queries.ts';
@@ -78,9 +78,9 @@ const reads: Record<string, (ctx: Reader) => Promise<unknown>> = {
   standings: async (ctx) => {
     const rows = await listedRows(ctx);
     const ids = rows.map(({ id }) => id);
-    const standings = ids.map(await standingFinder(ctx));
-    assert.deepEqual(ids.map(await standingFinder(ctx, ids)), standings);
-    const based = rows.filter((_, at) => isBasedHere(standings[at])).map(({ slug }) => slug);
+    const standings = await readStandings(ctx);
+    assert.deepEqual(await readStandings(ctx, ids), standings);
+    const based = rows.filter(({ id }) => isBasedHere(standings.get(id))).map(({ slug }) => slug);
     assert.deepEqual(new Set(based), await slugsBasedHere(ctx));
     return standings;
   },

@@ -1,6 +1,5 @@
 import { sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
-import { actorSirens } from '#register/actors/actors/lookup.queries.ts';
 import { dayOfId, headcountsIn } from '#register/actors/change/headcounts.rules.ts';
 import { type PublishedJobs, publishedJobs } from '#register/actors/change/published-jobs.rules.ts';
 import { correctedJobYears } from '#register/actors/change/queries.ts';
@@ -15,7 +14,6 @@ import { bracketOf } from '#register/actors/figures/lower-bounds.rules.ts';
 import { sumText, yearQuantity } from '#register/actors/figures/totals.rules.ts';
 
 export interface DirectoryRow extends ListedRow {
-  readonly siren: string | null;
   /** Its first 300 characters. */
   readonly summary: Said<string | null>;
   /** By year. */
@@ -57,17 +55,12 @@ export async function publicDirectory(reader: Reader): Promise<DirectoryRow[]> {
   const ctx = publicReader(reader);
   const rows = await listedRows(ctx);
   const figures = new Map((await publicFigureRows(ctx)).map((one) => [one.id, one.years]));
-  const sirens = await actorSirens(
-    ctx,
-    rows.map((row) => row.slug),
-  );
   const summaries = await summariesByRank(ctx);
   const corrected = await correctedJobYears(ctx);
   return rows.map((row) => ({
     ...row,
     jobs: publishedJobs(figures.get(row.id) ?? [], corrected.get(row.id)),
     summary: summaries.get(row.rank) ?? { fr: null, en: null },
-    siren: sirens.get(row.slug) ?? null,
     headcounts: valuesByYear(figures.get(row.id) ?? [], 'headcount'),
     brackets: (figures.get(row.id) ?? []).flatMap((one) => {
       const bracket = bracketOf(one);

@@ -4,6 +4,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { isExact } from '#register/actors/change/split.rules.ts';
+import { keptByArguments } from '#register/actors/core/last-change.queries.ts';
 import { countIn, type ListedRow, listedRows } from '#register/actors/core/listed.queries.ts';
 import { cacheKey, type Reader, territoriesCached } from '#register/actors/core/territory.queries.ts';
 import { publicReader } from '#register/actors/core/visibility.queries.ts';
@@ -36,12 +37,11 @@ function mainSectors(rows: readonly ListedRow[]): Said | undefined {
 }
 
 /** The chain alone, in Totem's words: it holds plain counts of the public directory. */
-export async function directoryChain(reader: Reader, day: string): Promise<Finding | null> {
-  const ctx = publicReader(reader);
+export const directoryChain = keptByArguments(async (ctx: Reader, day: string): Promise<Finding | null> => {
   const measured = await measureTerritory(ctx, day);
   const counted = { day, perimeter: perimeterName(measured.perimeter) };
   return chainFinding(await chainCounts(ctx, measured), counted)[0] ?? null;
-}
+});
 
 async function chainCounts(ctx: Reader, { companies, day }: DirectoryMeasure): Promise<ChainCounts> {
   const ids = new Set(companies.map((one) => one.organisation.id));

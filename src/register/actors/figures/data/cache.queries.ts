@@ -1,11 +1,11 @@
 import { type RawBuilder, sql } from 'kysely';
-import { isInTransaction } from '#journal/public.ts';
+import { memoize } from '#kit/base/memoize.ts';
 import { among, preparedIfFew } from '#kit/db/parameters.ts';
-import { cachedRows, type RowsOptions, rowsOfActor, type Those } from '../../core/cache.queries.ts';
+import { cachedRows, type RowsOptions, type Those } from '../../core/cache.queries.ts';
 import { keptUntilAct } from '../../core/last-change.queries.ts';
 import { owned, type Reader } from '../../core/territory.queries.ts';
 import { listedFor } from '../../core/visibility.queries.ts';
-import { type Audience, actorsWithPrivateFigures, readFigures } from './figures.queries.ts';
+import { actorsWithPrivateFigures, readFigures } from './figures.queries.ts';
 import type { ActorFigures } from './figures.rules.ts';
 
 export const indicatorTables = ['indicator', 'indicator_withdrawal'];
@@ -20,7 +20,7 @@ function namingCompanies(ids: readonly string[]): RawBuilder<{ id: string }> {
 }
 
 /** What changes an actor's figures from outside: the indicators, and the investors and buyers that its facts name. */
-export const figureDependencies: RowsOptions<unknown> = {
+const figureDependencies: RowsOptions<unknown> = {
   reloadOn: indicatorTables,
   dependents: async ({ db }, ids) => (await namingCompanies(ids).execute(db)).rows.map((row) => row.id),
 };
@@ -39,8 +39,11 @@ async function figuresAfterEdits(
   return rows.map((row) => row.id);
 }
 
-export interface FiguresRow extends ActorFigures {
+export interface HeldFigures extends ActorFigures {
   readonly id: string;
+}
+
+export interface FiguresRow extends HeldFigures {
   readonly rank: number;
 }
 
@@ -59,32 +62,28 @@ export const publicFigureRows = cachedRows(
   { ...figureDependencies, afterEdits: figuresAfterEdits },
 );
 
+export type FiguresById = ReadonlyMap<string, ActorFigures>;
+
+export const figuresById = memoize(
+  (rows: readonly HeldFigures[]): FiguresById => new Map(rows.map((one) => [one.id, one])),
+);
+
+export async function publicFiguresById(ctx: Reader): Promise<FiguresById> {
+  return figuresById(await publicFigureRows(ctx));
+}
+
 const keptPrivateActors = keptUntilAct(actorsWithPrivateFigures);
 
-/** So few actors are read again sooner than the private figures of all are found. */
-const fewActors = 50;
-
-/**
- * What `readFigures` gives for these actors, which are listed for this reader. Public figures are read once
- * and are in memory once: only the actors of which the team sees more are read again.
- */
-export async function figuresOfListed(
-  ctx: Reader,
-  audience: Audience,
-  ids: readonly string[],
-): Promise<Map<string, ActorFigures>> {
-  if (isInTransaction(ctx) || ids.length <= fewActors || (audience === 'public' && ctx.seesTeamOnly))
-    return readFigures(ctx, audience, ids);
-  const hidden = audience === 'team' ? await keptPrivateActors(ctx) : new Set<string>();
-  const figures = await readFigures(
-    ctx,
-    audience,
-    ids.filter((id) => hidden.has(id)),
-  );
-  const rows = await publicFigureRows(ctx);
-  for (const id of ids) {
-    const [row] = hidden.has(id) ? [] : rowsOfActor(rows, id);
-    if (row) figures.set(id, row);
-  }
-  return figures;
-}
+/** For the team alone: all the figures of the actors of which it sees more than the public, listed or not. */
+export const privateFigureRows = cachedRows(
+  async (ctx: Reader, { ids }: Those): Promise<HeldFigures[]> => {
+    const hidden = await keptPrivateActors(ctx);
+    const asked = ids === 'all' ? [...hidden] : ids.filter((id) => hidden.has(id));
+    return [...(await readFigures(ctx, 'team', asked))].map(([id, { facts, years }]) => ({
+      id,
+      facts,
+      years,
+    }));
+  },
+  { ...figureDependencies, batchSize: 25_000 },
+);

@@ -71,7 +71,9 @@ export function countOnce(reports: readonly FactReport[]): FactsByType {
   const counted: Partial<Record<FactReport['type'], Counted[]>> = {};
   const index = new SameThingIndex<Counted>();
   const repeats = new Map<Counted, FactReport[]>();
-  for (const report of reports.toSorted(byPreference)) {
+  const sorted = reports.toSorted(byPreference);
+  const lastOfType = new Map(sorted.map((one) => [one.type, one]));
+  for (const report of sorted) {
     const same = index.find(report);
     if (same) {
       const others = repeats.get(same) ?? [];
@@ -83,7 +85,8 @@ export function countOnce(reports: readonly FactReport[]): FactsByType {
     const ofType = counted[report.type] ?? [];
     counted[report.type] = ofType;
     ofType.push(fact);
-    index.add(fact);
+    // Indexing is the costly part, and most companies have one report of a type.
+    if (lastOfType.get(report.type) !== report) index.add(fact);
   }
   for (const [fact, others] of repeats) fact.repeats = others.slice();
   // A copy takes no more room than its items: a list that grew has room for seventeen.

@@ -27,7 +27,7 @@ export interface FactTotal {
 
 /** Adds up facts of one type, such as `facts.round`. */
 export function totalOf(facts: readonly CompanyFact[]): FactTotal {
-  const known = facts.flatMap((one) => one.euroCents ?? []);
+  const known = facts.map((one) => one.euroCents).filter((cents) => cents !== null);
   const lacking = facts.filter((one) => one.euroCents === null && !one.inYearTotal);
   const undisclosed = lacking.filter((one) => one.cents === null).length;
   return {
