@@ -78,6 +78,7 @@ export async function runFor({ ctx, site }: Visit, ruleSet: RuleSet): Promise<Cu
   const run = await currentRun(ctx, ruleSet, siteIds);
   // Its pages sort, group and list every decision.
   requireRoom(run.decisions.length, bytesPerDecision);
+  await pause();
   return run;
 }
 
@@ -120,6 +121,7 @@ async function measureCompanies(
 > {
   const others = siteIds.length > 0 ? await companiesOfSites(ctx, siteIds) : [];
   reads.companies ??= await companiesOf(ctx, owner);
+  await pause();
   const listed = inOrder(owner, reads.companies, others);
   const sharedSirens = await readSharedSirens(ctx, owner);
   const leftOut = new Set(sharedSirens.flatMap(leftOutHolders).map((one) => one.id));

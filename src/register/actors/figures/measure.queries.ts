@@ -142,12 +142,15 @@ export async function slugsBasedHere(ctx: Reader): Promise<ReadonlySet<string>> 
   return basedHereOf(await measuredActors(ctx), await countedPerimeter(ctx));
 }
 
+/** The rows of the companies that count. */
+export const countedRows = memoize(({ companies }: DirectoryMeasure, listed: Rows): Rows => {
+  const ids = new Set(companies.map((one) => one.organisation.id));
+  return listed.filter((row) => ids.has(row.id));
+});
+
 /** How many of the territory's companies are startups. */
 export const countStartups = keptByArguments(async (ctx: Reader, day: string): Promise<number> => {
-  const { companies } = await measureTerritory(ctx, day);
   // A filter on the kind would load the search index.
-  const startups = new Set(
-    (await listedRows(ctx)).filter((row) => row.kind === 'startup').map((row) => row.id),
-  );
-  return companies.filter((one) => startups.has(one.organisation.id)).length;
+  const rows = countedRows(await measureTerritory(ctx, day), await listedRows(ctx));
+  return rows.filter((row) => row.kind === 'startup').length;
 });

@@ -5,7 +5,11 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { countIn, type ListedRow, listedRows } from '#register/actors/core/listed.queries.ts';
 import { domains } from '#register/actors/core/vocabulary.rules.ts';
-import { type DirectoryMeasure, measureTerritory } from '#register/actors/figures/measure.queries.ts';
+import {
+  countedRows,
+  type DirectoryMeasure,
+  measureTerritory,
+} from '#register/actors/figures/measure.queries.ts';
 import { territoryWords } from '#register/actors/figures/territory-definitions.rules.ts';
 import { perimeterName } from '#register/actors/figures/territory-totals.rules.ts';
 import { directoryNote, numberText } from '#register/observatory/findings/directory.rules.ts';
@@ -54,9 +58,7 @@ function periods(years: readonly number[]): PictureItem[] {
     .map((one) => ({ ...one, isHighlighted: one.value === most }));
 }
 
-const countsOf = memoize(({ companies, perimeter, day }: DirectoryMeasure, listed: readonly ListedRow[]) => {
-  const ids = new Set(companies.map((one) => one.organisation.id));
-  const rows = listed.filter((row) => ids.has(row.id));
+const countsOf = memoize(({ perimeter, day }: DirectoryMeasure, rows: readonly ListedRow[]) => {
   const note = directoryNote(
     { perimeter: perimeterName(perimeter), day },
     territoryWords.companiesDefinition,
@@ -95,5 +97,6 @@ const countsOf = memoize(({ companies, perimeter, day }: DirectoryMeasure, liste
 
 /** By sector, year of founding and town. */
 export async function plainCounts(ctx: Ctx): Promise<ShownFinding[]> {
-  return countsOf(await measureTerritory(ctx, civilDay(ctx.now())), await listedRows(ctx));
+  const measured = await measureTerritory(ctx, civilDay(ctx.now()));
+  return countsOf(measured, countedRows(measured, await listedRows(ctx)));
 }

@@ -9,7 +9,11 @@ import { countIn, type ListedRow, listedRows } from '#register/actors/core/liste
 import { cacheKey, type Reader, territoriesCached } from '#register/actors/core/territory.queries.ts';
 import { publicReader } from '#register/actors/core/visibility.queries.ts';
 import { domains } from '#register/actors/core/vocabulary.rules.ts';
-import { type DirectoryMeasure, measureTerritory } from '#register/actors/figures/measure.queries.ts';
+import {
+  countedRows,
+  type DirectoryMeasure,
+  measureTerritory,
+} from '#register/actors/figures/measure.queries.ts';
 import { isActiveOn, isBasedHere } from '#register/actors/figures/measure.rules.ts';
 import { perimeterName } from '#register/actors/figures/territory-totals.rules.ts';
 import { localRows } from '#register/actors/places/local-rows.queries.ts';
@@ -43,12 +47,9 @@ export const directoryChain = keptByArguments(async (ctx: Reader, day: string): 
   return chainFinding(await chainCounts(ctx, measured), counted)[0] ?? null;
 });
 
-async function chainCounts(ctx: Reader, { companies, day }: DirectoryMeasure): Promise<ChainCounts> {
-  const ids = new Set(companies.map((one) => one.organisation.id));
-  const layers = Map.groupBy(
-    (await listedRows(ctx)).filter((row) => ids.has(row.id)),
-    (row) => row.layer,
-  );
+async function chainCounts(ctx: Reader, measured: DirectoryMeasure): Promise<ChainCounts> {
+  const { companies, day } = measured;
+  const layers = Map.groupBy(countedRows(measured, await listedRows(ctx)), (row) => row.layer);
   const others = (await localRows(ctx)).filter((row) =>
     isActiveOn({ foundedOn: row.activeFrom, closedOn: row.activeUntil }, day),
   );

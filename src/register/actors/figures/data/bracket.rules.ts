@@ -112,8 +112,9 @@ export interface YearBracket extends Bracket {
 
 /** The years whose headcount is known only as a bracket, oldest first. */
 export function headcountBrackets(years: readonly YearFigures[]): YearBracket[] {
-  const brackets = years.flatMap(({ type, year, shown: [figure] }): YearBracket[] => {
-    if (type !== 'headcount' || figure?.content.is !== 'words') return [];
+  const headcounts = years.filter(({ type }) => type === 'headcount');
+  const brackets = headcounts.flatMap(({ year, shown: [figure] }): YearBracket[] => {
+    if (figure?.content.is !== 'words') return [];
     const bracket = readBracket(figure.content.words);
     return bracket
       ? [{ ...bracket, year, source: figure.source.title, confidential: figure.confidential }]
