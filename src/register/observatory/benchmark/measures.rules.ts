@@ -41,10 +41,12 @@ function periodsOf({ country }: Comparison): string[] {
 
 function fundsMeasures(period: string): Measure[] {
   const when =
-    period === toDate ? { fr: 'au total', en: 'in total' } : { fr: `en ${period}`, en: `in ${period}` };
+    period === toDate
+      ? { fr: 'depuis la création', en: 'since founding' }
+      : { fr: `en ${period}`, en: `in ${period}` };
   return [true, false].map((isPerInhabitant) => {
-    const fr = `levés ${when.fr}${isPerInhabitant ? ', par habitant' : ''}`;
-    const en = `raised ${when.en}${isPerInhabitant ? ' per inhabitant' : ''}`;
+    const fr = `levés ${isPerInhabitant ? 'par habitant ' : ''}${when.fr}`;
+    const en = `raised ${isPerInhabitant ? 'per inhabitant ' : ''}${when.en}`;
     return {
       key: `funds-${period}${isPerInhabitant ? '-density' : ''}`,
       name: { fr: `Fonds ${fr}`, en: `Funds ${en}` },

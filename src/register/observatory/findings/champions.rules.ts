@@ -123,7 +123,7 @@ export function championsFinding(
       },
       caveat: joinCaveats(
         largestPartCaveat([...own, ...others], sum) ??
-          largestPartCaveat(own, { fr: 'de leur total', en: 'their total' }),
+          largestPartCaveat(own, { fr: `de ces ${amount.fr}`, en: `these ${amount.en}` }),
         known < companies.length && coverage,
         companies.some((one) => one.isStated) && statedTotalCaveat,
       ),
