@@ -1,8 +1,8 @@
 // What each answer of a dossier is about, from the words of its question.
 import { foldedText } from '#kit/base/text.ts';
-import { markdownTree } from '#kit/formats/markdown-tree.ts';
+import { type MarkdownNode, markdownTree } from '#kit/formats/markdown-tree.ts';
 import { withoutLiteralMarks } from '#kit/formats/plain-text.ts';
-import { richParts } from '#kit/formats/rich-text.ts';
+import { type RichPart, richParts } from '#kit/formats/rich-text.ts';
 import { type CallContent, repeatsItsName } from './call-content.rules.ts';
 import type { Frozen } from './deposit-content.rules.ts';
 
@@ -45,17 +45,28 @@ export function answersOnSubjects(call: CallContent, answers: Frozen['answers'])
   );
 }
 
-/** The paragraphs of the first answer on a subject, without its headings, lists, tables and data. */
-export function proseOn(answers: readonly AnswerOnSubjects[], ...wanted: readonly Subject[]): string[] {
+/** The parts of the first answer on a subject. */
+export function partsOn(answers: readonly AnswerOnSubjects[], ...wanted: readonly Subject[]): RichPart[] {
   const { text = '', rich } = answers.find(({ subjects: [first] }) => first && wanted.includes(first)) ?? {};
-  const parts = rich
-    ? richParts(rich.text).flatMap((part) => (part.kind === 'text' ? part.source : []))
-    : [text];
-  return parts
-    .flatMap((part) => markdownTree(part))
-    .flatMap((node) =>
-      node.kind === 'paragraph' ? withoutLiteralMarks(node.runs.map((run) => run.text).join('')) : [],
-    );
+  return rich ? richParts(rich.text) : [{ kind: 'text', source: text }];
+}
+
+export function nodesOf(parts: readonly RichPart[]): MarkdownNode[] {
+  return parts.flatMap((part) => (part.kind === 'text' ? markdownTree(part.source) : []));
+}
+
+/** A list's items are on their own lines. */
+export function textOf(node: MarkdownNode): string {
+  if (node.kind !== 'list') return withoutLiteralMarks(node.runs.map((run) => run.text).join(''));
+  const mark = (at: number): string => (node.start === null ? '–' : `${node.start + at}.`);
+  return node.items.map((item, at) => `${mark(at)} ${item.map(textOf).join('\n')}`).join('\n');
+}
+
+/** Its paragraphs, without its headings, lists, tables and data. */
+export function proseOn(answers: readonly AnswerOnSubjects[], ...wanted: readonly Subject[]): string[] {
+  return nodesOf(partsOn(answers, ...wanted))
+    .filter(({ kind }) => kind === 'paragraph')
+    .map(textOf);
 }
 
 /** Whole sentences: one that only introduces a list is left out. */

@@ -88,7 +88,10 @@ const ownFields: FormField<SlideWords> = ask
 function fieldsOf(part: TalkPart | null): FormField<SlideWords> {
   if (!part || isOwn(part.key)) return ownFields;
   if (part.isFinding) return ask.group(timing);
-  return ask.group({ title: ask.text(w.claim, { max: 140, hint: w.titleHint }).or(''), ...timing });
+  const title = ask.text(w.claim, { max: 140, hint: w.titleHint }).or('');
+  if (!part.isExcerpt) return ask.group({ title, ...timing });
+  const text = ask.long(w.text, { max: 500, lines: 4, hint: w.excerptHint }).or('');
+  return ask.group({ title, text, ...timing });
 }
 
 function crumbsOf({ lang }: Visit, talk: TeamTalk): Crumb[] {

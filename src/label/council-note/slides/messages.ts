@@ -57,6 +57,10 @@ export const slideWords = {
     fr: 'Laissez vide pour garder le titre proposé.',
     en: 'Leave blank to keep the proposed title.',
   },
+  excerptHint: {
+    fr: 'Une idée par ligne. Laissez vide pour garder les extraits du dossier.',
+    en: 'One point on each line. Leave blank to keep the excerpts from the dossier.',
+  },
   figure: { fr: 'Chiffre', en: 'Figure' },
   addFigure: { fr: 'Ajouter un chiffre', en: 'Add a figure' },
   value: { fr: 'Valeur, avec son unité', en: 'Value, with its unit' },

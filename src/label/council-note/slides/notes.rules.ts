@@ -1,14 +1,7 @@
 // Shares the dossier's answers out between the slides' notes. Each goes whole to one slide.
-import { type MarkdownNode, markdownTree } from '#kit/formats/markdown-tree.ts';
-import { withoutLiteralMarks } from '#kit/formats/plain-text.ts';
-import type { AnswerOnSubjects } from '../../model/answer-subjects.rules.ts';
+import { markdownTree } from '#kit/formats/markdown-tree.ts';
+import { type AnswerOnSubjects, textOf } from '../../model/answer-subjects.rules.ts';
 import { coverKey, requestKey } from './plan.rules.ts';
-
-function textOf(node: MarkdownNode): string {
-  if (node.kind !== 'list') return withoutLiteralMarks(node.runs.map((run) => run.text).join(''));
-  const mark = (at: number): string => (node.start === null ? '–' : `${node.start + at}.`);
-  return node.items.map((item, at) => `${mark(at)} ${item.map(textOf).join('\n')}`).join('\n');
-}
 
 export function paragraphsOf(markdown: string): string[] {
   return markdownTree(markdown).map(textOf);

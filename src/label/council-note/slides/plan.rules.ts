@@ -7,7 +7,7 @@ export const coverKey = 'cover';
 export const requestKey = 'request';
 export const ownPrefix = 'own-';
 
-/** A blank title leaves Totem's. Only a slide of the team's own has figures, a text and a source. */
+/** A blank title leaves Totem's. Only a slide of the team's own has figures and a source. A text also replaces an answer's excerpts. */
 export interface SlideWords {
   readonly title?: string;
   readonly minutes?: number;

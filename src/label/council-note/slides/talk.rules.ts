@@ -21,12 +21,10 @@ export interface Talk {
   readonly deck: SlideDeck;
 }
 
-function ownProposal({ key, title = '', figures = [], text = '', source = '' }: PlannedSlide): Proposal {
-  const slide: Slide =
-    figures.length > 0
-      ? { kind: 'figures', title, items: figures.map((one) => ({ ...one, note: '' })), remark: text, source }
-      : { kind: 'points', title, items: text.split(/\s*\n\s*/), source };
-  return { key, slides: [slide], minutes: 2, notes: [] };
+function ownSlide({ title = '', figures = [], text = '', source = '' }: PlannedSlide): Slide {
+  return figures.length > 0
+    ? { kind: 'figures', title, items: figures.map((one) => ({ ...one, note: '' })), remark: text, source }
+    : { kind: 'points', title, items: text.split(/\s*\n\s*/), source };
 }
 
 /** In the plan's order, with the team's titles, times and notes. */
@@ -35,12 +33,12 @@ export function partsOf(stored: Plan, proposals: readonly Proposal[]): TalkPart[
     stored,
     proposals.map(({ key }) => key),
   ).flatMap((planned) => {
-    const proposal = isOwn(planned.key)
-      ? ownProposal(planned)
+    const proposal: Proposal | undefined = isOwn(planned.key)
+      ? { key: planned.key, slides: [ownSlide(planned)], minutes: 2, notes: [] }
       : proposals.find(({ key }) => key === planned.key);
     if (!proposal) return [];
     const slides = proposal.slides.map((slide) => ({
-      ...slide,
+      ...(proposal.isExcerpt && planned.text ? ownSlide(planned) : slide),
       title: (!proposal.isFinding && planned.title) || slide.title,
     }));
     const notes = [planned.notes ?? '', ...proposal.notes].filter(Boolean);

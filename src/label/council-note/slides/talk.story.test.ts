@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { saveForm } from '../../../../test/harness/actor-steps.ts';
 import { writeAnswer } from '../../../../test/harness/dossier-steps.ts';
 import { hideAllFigures } from '../../../../test/harness/hide-figures.ts';
 import { sqlOn } from '../../../../test/harness/other-file.ts';
@@ -84,6 +85,31 @@ story('the governance has a slide of whole sentences, with its answer as notes',
   assert.match(slide, /14 membres\nMme A\. Roux le préside avec 14 membres\.\nDeux salariés\nEn 2027/);
   assert.match(pptxText(file, new RegExp(`notesSlide${rank}\\.xml$`)), /Il a 3 collèges/);
   assert.match(pptxText(file, /slides\//), new RegExp(`La gouvernance\n${claim}`));
+});
+
+story('an answer’s table or headings make its slide, and the team can replace them', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const slides = async (answer: string) => {
+    await writeAnswer(lead, dossier, 'gouvernance', `Le bureau décide. Voir ci-dessous.\n\n${answer}`);
+    return pptxText(await lead.download(`${talk}.pptx?conseil=aucun`), /slides\/|charts\//);
+  };
+  const people = await slides(
+    '| Nom | Rôle | Voix |\n|--|--|--|\n| Roux | Préside | 2 |\n| Blanc | Compte | 1 |',
+  );
+  assert.match(people, /Roux\nPréside · Voix\s: 2\nBlanc/);
+  assert.doesNotMatch(people, /ci-dessous/);
+  const sums = await slides(
+    '| Qui | Part |\n|--|--|\n| Zville | 731 € |\n| Zrégion | 69 € |\n| Total | 800 € |',
+  );
+  assert.match(sums, /Qui · Part/);
+  assert.ok(sums.includes('Zrégion') && !sums.includes('800 €'));
+  assert.match(
+    await slides('# Un\n\nLe premier agit. Seul.\n\n# Deux\n\nLe second suit.'),
+    /Un\nLe premier agit\.\nDeux/,
+  );
+  await saveForm(lead, `${talk}/modifier?cle=governance`, { text: 'Nos propres mots' }, w.save.fr);
+  const own = pptxText(await lead.download(`${talk}.pptx`), /slides\//);
+  assert.match(own, /Le bureau décide\nNos propres mots/);
 });
 
 story('the notes hold each answer whole, and neither file names what is hidden', async (world) => {
