@@ -1,5 +1,6 @@
 // A mailing through Debian's Postfix on loopback. It needs root.
-// Options: RECIPIENTS (20,000), KILLS (10), PARTS (crashes,speed,limit,erasure; or peak, for the large mailing alone).
+// Options: RECIPIENTS (20,000), KILLS (10), PARTS (crashes,speed,limit,erasure; or peak, for the large mailing alone;
+// or ratio, for a tenth of it beside a bare loop), ROUNDS (3, of ratio).
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -19,9 +20,10 @@ import {
 import { visitorAt } from '../test/harness/http-visitor.ts';
 import { type Postfix, startPostfix, withoutPostfix } from '../test/harness/postfix.ts';
 import { freshDatabase, postgresServer } from '../test/postgres/server.ts';
+import { inTurns } from './load.ts';
 import { measureErasure, measureLimit, runSql } from './mailing-trials.ts';
 import { launch, untilIdle } from './peer-side.ts';
-import { processorSeconds, ratioText, type Spent, spentText } from './processor-time.ts';
+import { medianSpent, processorSeconds, ratioText, type Spent, spentText } from './processor-time.ts';
 import { launchOf } from './small-host.ts';
 
 type Say = (line: string) => void;
@@ -29,6 +31,7 @@ type Say = (line: string) => void;
 const root = fileURLToPath(new URL('../', import.meta.url));
 const recipients = Number(process.env['RECIPIENTS'] ?? 20_000);
 const kills = Number(process.env['KILLS'] ?? 10);
+const rounds = Number(process.env['ROUNDS'] ?? 3);
 const parts = process.env['PARTS'] ?? 'crashes,speed,limit,erasure';
 
 export async function benchMailing(say: Say): Promise<void> {
@@ -41,7 +44,7 @@ export async function benchMailing(say: Say): Promise<void> {
     if (parts !== 'crashes') await (await startApp({ dataFolder: example })).stop();
     if (parts.includes('limit')) await measureLimit(say, postfix, example);
     if (parts.includes('erasure')) await measureErasure(say, example);
-    if (/speed|peak/.test(parts)) await measureSpeed(say, postfix, example);
+    if (/speed|peak|ratio/.test(parts)) await measureSpeed(say, postfix, example);
   } finally {
     postfix.stop();
     rmSync(folder, { recursive: true, force: true });
@@ -65,20 +68,24 @@ async function measureCrashes(say: Say, postfix: Postfix, dataFolder: string): P
 async function measureSpeed(say: Say, postfix: Postfix, example: string): Promise<void> {
   say('Seconds by the clock (and of processor, without Postfix’s), from the form to the last delivery');
   const measure = async (count: number): Promise<Spent> => {
-    const data = `${example}-${count}`;
+    const data = mkdtempSync(`${example}-`);
     cpSync(example, data, { recursive: true });
     await runSql(data, subscribersSql(count));
     const { peak, ...spent } = await timeMailing(postfix, data, count);
     say(`${count} recipients: ${spentText(spent)}, peak ${Math.round(peak)} MB (target: 480)`);
     return spent;
   };
-  if (!parts.includes('speed')) return void (await measure(recipients));
-  const small = await measure(recipients / 10);
-  const bare = await timeBareLoop(postfix, recipients / 10);
+  if (!/speed|ratio/.test(parts)) return void (await measure(recipients));
+  const sides = [measure, (count: number): Promise<Spent> => timeBareLoop(postfix, count)];
+  const all = await inTurns(sides, rounds, (side) => side(recipients / 10));
+  const [small, bare] = all.map(medianSpent) as [Spent, Spent];
   say(
-    `a bare loop of nodemailer, ${recipients / 10} messages: ${spentText(bare)}; Totem ÷ it: ${ratioText(small, bare)}`,
+    `medians of ${rounds}, ${recipients / 10} messages: Totem ${spentText(small)}, a bare loop of nodemailer ${spentText(bare)}; ratio ${ratioText(small, bare)} (target: 2.5)`,
   );
-  say(`ten times the recipients: ${ratioText(await measure(recipients), small)} times as long (target: 11)`);
+  if (parts.includes('speed'))
+    say(
+      `ten times the recipients: ${ratioText(await measure(recipients), small)} times as long (target: 11)`,
+    );
 }
 
 function timeProcess(pid: number | string): () => Spent {

@@ -53,9 +53,6 @@ function senderReader(findLook: FindLook): ReadSender {
   };
 }
 
-const senderKey = sql<string | null>`message.mailing_id::text
-  || row(message.mandate_id, message.organisation_id, message.office_role, message.reply_to)::text`;
-
 interface Claimed extends Sender {
   readonly id: string;
   readonly recipient: string;
@@ -73,7 +70,7 @@ interface Claimed extends Sender {
   readonly attachment: MailAttachment | null;
 }
 
-/** At most so many messages a round, so that stopping the program never waits long. */
+/** At most so many messages a round. The limits and a mailing's sender are read again at the next. */
 const perRoundMax = 50;
 
 export interface DeliveryCount {
@@ -110,34 +107,36 @@ export async function deliverDue<Item>(channel: Channel<Item>): Promise<Delivery
  * A fault of the sender pauses all that waits. An answer that only looks like one must not block the others for ever, so when the
  * same message is refused again, another is tried before the pause goes on.
  */
-export function deliverOutbox(
+export async function deliverOutbox(
   ctx: Ctx,
   mailer: Mailer,
   log: Log = () => {},
   stopped?: AbortSignal,
   findLook: FindLook = async () => null,
 ): Promise<DeliveryCount> {
+  if (stopped?.aborted || !(await somethingDue(ctx))) return { sent: 0, failed: 0 };
   const signed: Ctx = { ...ctx, author: { kind: 'system', id: 'outbox', mandateId: null } };
-  let isInDoubt = false;
-  let limits: MailLimits | undefined;
-  const readSender = senderReader(findLook);
+  await giveUpExpired(signed, log);
+  const limits = await readLimits(ctx);
+  const round: Round = { limits, readSender: senderReader(findLook), isInDoubt: false, delivered: null };
   return deliverDue<Claimed>({
     claim: async () => {
-      if (stopped?.aborted || !(await somethingDue(signed))) return null;
-      limits ??= await readLimits(ctx);
-      return claim(signed, { leastTriedFirst: isInDoubt, limits }, log, readSender);
+      if (stopped?.aborted) return null;
+      const next = await claim(signed, round);
+      round.delivered = null;
+      return next;
     },
     send: async (message) => {
       const error = await hand(ctx, mailer, message);
       if (typeof error === 'string') return markDropped(signed, message, error);
       const blamesSender = error !== null && isSendersFault(error.failure);
-      const pauses = error?.affectsAll || (blamesSender && (isInDoubt || message.refusedAt === null));
-      isInDoubt = blamesSender && !pauses;
-      if (error === null) await markSent(signed, message);
+      const pauses = error?.affectsAll || (blamesSender && (round.isInDoubt || message.refusedAt === null));
+      round.isInDoubt = blamesSender && !pauses;
+      if (error === null) round.delivered = message;
       else await markFailed(signed, message, { error, pauses }, log);
       return error === null;
     },
-  });
+  }).finally(() => round.delivered && markSent(signed, round.delivered));
 }
 
 const staleAfterMs = 86_400_000;
@@ -164,25 +163,20 @@ async function setAsideStaleMail(ctx: Ctx): Promise<void> {
   });
 }
 
-const pollSeconds = 2;
-
 /** So that a run ends well within a task's time limit. */
-const roundsMax = 10;
+const runMs = 60_000;
 
 export function mailTask(mailer: Mailer, findLook: FindLook): RecurringTask {
   let hasRun = false;
   return {
     name: 'outbox.mail',
-    every: { pollSeconds },
+    every: { pollSeconds: 2 },
     run: async (ctx, { log, signal }) => {
       if (!hasRun && (await somethingDue(ctx))) await setAsideStaleMail(ctx);
       hasRun = true;
-      for (let round = 0; round < roundsMax; round += 1) {
-        const began = performance.now();
-        const { sent } = await deliverOutbox(ctx, mailer, log, signal, findLook);
-        // A round that outlasted the period has missed its poll. Waiting for the next one could halve the pace.
-        if (sent < perRoundMax || performance.now() - began < pollSeconds * 1000) return;
-      }
+      const end = performance.now() + runMs;
+      while (performance.now() < end)
+        if ((await deliverOutbox(ctx, mailer, log, signal, findLook)).sent < perRoundMax) return;
     },
   };
 }
@@ -209,68 +203,50 @@ async function lastPriorityNow(tx: Tx, limits: MailLimits, now: Ctx['now']): Pro
   return lastPriority(limits, await countSent({ db: readOnly(tx) }, now()));
 }
 
-async function claim(
-  ctx: Ctx,
-  { leastTriedFirst, limits }: { leastTriedFirst: boolean; limits: MailLimits },
-  log: Log,
-  readSender: ReadSender,
-): Promise<Claimed | null> {
-  const at = ctx.now();
-  const claimed = await record<Claimed | null, never>(ctx, [], async (tx) => {
-    const db = tx.withTables<OutboxTables>();
-    const expired = await db
-      .updateTable('people.outbox_message')
-      .set({
-        state: 'given_up',
-        body: '',
-        attachment: null,
-        reply_to: null,
-        failure: 'expired',
-        last_error: sql`coalesce(last_error, 'TOO_LATE')`,
-      })
-      .where('state', '=', 'waiting')
-      .where('useful_until', '<=', at)
-      .returning('id')
-      .execute();
-    for (const { id } of expired)
+async function giveUpExpired(ctx: Ctx, log: Log): Promise<void> {
+  await record<null, never>(ctx, [], async (tx) => {
+    const { rows } = await sql<{ id: string }>`update people.outbox_message
+      set state = 'given_up', body = '', attachment = null, reply_to = null, failure = 'expired', last_error = coalesce(last_error, 'TOO_LATE')
+      where state = 'waiting' and useful_until <= ${ctx.now()} returning id`.execute(tx);
+    for (const { id } of rows)
       log({ level: 'warn', part: 'outbox', event: 'message.expired', messageId: id });
-    const last = await lastPriorityNow(tx, limits, ctx.now);
-    const message = await db
-      .with('due', (with_) =>
-        with_
-          .selectFrom('people.outbox_message')
-          .select('id')
-          .where('state', '=', 'waiting')
-          .where('next_attempt_at', '<=', at)
-          .where(isNotHeld)
-          .where('priority', '<=', last)
-          .$if(leastTriedFirst, (query) => query.orderBy(sql`refused_at nulls first`))
-          .orderBy('priority')
-          .orderBy('useful_until')
-          .orderBy('created_at')
-          .limit(1)
-          .forUpdate()
-          .skipLocked(),
-      )
-      .updateTable('people.outbox_message as message')
-      .from('due')
-      .set({ state: 'sending', attempts: sql`message.attempts + 1`, next_attempt_at: at })
-      .whereRef('message.id', '=', 'due.id')
-      .returning([
-        'message.id',
-        'message.recipient',
-        'message.subject',
-        wholeBody.as('body'),
-        'message.attempts',
-      ])
-      .returning(['message.priority', 'message.mandate_id as mandateId', 'message.listed_as as listedAs'])
-      .returning(['message.created_at as createdAt', 'message.bulk', 'message.refused_at as refusedAt'])
-      .returning(['message.attachment', 'message.about', 'message.format', senderKey.as('senderKey')])
-      .executeTakeFirst();
-    if (!message) return ok(null);
-    const reader = { db: readOnly(tx), now: ctx.now };
-    return ok({ ...message, ...(await readSender(reader, message.id, message.senderKey)) });
+    return ok(null);
   });
+}
+
+interface Round {
+  readonly limits: MailLimits;
+  readonly readSender: ReadSender;
+  /** The last answer only looked like a fault of the sender, so the least tried message comes next. */
+  isInDoubt: boolean;
+  /** Marked as sent in the commit that claims the next message, so a crash leaves one message unconfirmed at most. */
+  delivered: Claimed | null;
+}
+
+async function claim(ctx: Ctx, { limits, readSender, isInDoubt, delivered }: Round): Promise<Claimed | null> {
+  const at = ctx.now();
+  const claimed = await record<Claimed | null, never>(
+    ctx,
+    delivered ? sentEvent(delivered) : [],
+    async (tx) => {
+      if (delivered) await storeSent(tx, delivered, at);
+      const last = await lastPriorityNow(tx, limits, ctx.now);
+      const { rows } = await sql<Omit<Claimed, keyof Sender> & { senderKey: string | null }>`
+      update people.outbox_message set state = 'sending', attempts = attempts + 1, next_attempt_at = ${at}
+      where id = (select id from people.outbox_message
+        where state = 'waiting' and next_attempt_at <= ${at} and (useful_until <= ${at}) is not true and ${isNotHeld} and priority <= ${last}
+        order by ${sql.raw(isInDoubt ? 'refused_at nulls first,' : '')} priority, useful_until, created_at limit 1 for update skip locked)
+      returning id, recipient, subject, ${wholeBody} as body, attempts, priority, mandate_id as "mandateId", listed_as as "listedAs",
+        created_at as "createdAt", bulk, refused_at as "refusedAt", attachment, about, format,
+        mailing_id::text || row(mandate_id, organisation_id, office_role, reply_to)::text as "senderKey"`.execute(
+        tx,
+      );
+      const [message] = rows;
+      if (!message) return ok(null);
+      const reader = { db: readOnly(tx), now: ctx.now };
+      return ok({ ...message, ...(await readSender(reader, message.id, message.senderKey)) });
+    },
+  );
   return claimed.ok ? claimed.value : null;
 }
 
@@ -311,21 +287,24 @@ async function markDropped(ctx: Ctx, { id }: Claimed, reason: DropReason): Promi
   return null;
 }
 
-export async function markSent(ctx: Ctx, { id, attempts }: Pick<Claimed, 'id' | 'attempts'>): Promise<void> {
-  const event = { event: 'message.sent', subject: `people/message/${id}`, data: { attempts } };
-  await record<null, never>(ctx, event, async (tx) => {
-    // Once sent, the words go: they may hold a link that still opens, and nobody needs them here.
-    const sent = await tx
-      .withTables<OutboxTables>()
-      .updateTable('people.outbox_message')
-      .set({ state: 'sent', sent_at: ctx.now(), attempts, failure: null, last_error: null })
-      .set({ body: '', attachment: null, reply_to: null })
-      .where('id', '=', id)
-      .returning(['recipient', 'refused_at'])
-      .executeTakeFirst();
-    if (sent?.refused_at) await forgetDeadAddress(tx, sent.recipient);
-    return ok(null);
-  });
+type Delivered = Pick<Claimed, 'id' | 'attempts'>;
+
+function sentEvent({ id, attempts }: Delivered): JournalEvent {
+  return { event: 'message.sent', subject: `people/message/${id}`, data: { attempts } };
+}
+
+/** Once sent, the words go: they may hold a link that still opens, and nobody needs them here. */
+async function storeSent(tx: Tx, { id, attempts }: Delivered, at: Date): Promise<void> {
+  const { rows } = await sql<{ recipient: string; refused_at: Date | null }>`update people.outbox_message
+    set state = 'sent', sent_at = ${at}, attempts = ${attempts}, failure = null, last_error = null, body = '', attachment = null, reply_to = null
+    where id = ${id} returning recipient, refused_at`.execute(tx);
+  if (rows[0]?.refused_at) await forgetDeadAddress(tx, rows[0].recipient);
+}
+
+export async function markSent(ctx: Ctx, message: Delivered): Promise<void> {
+  await record<void, never>(ctx, sentEvent(message), async (tx) =>
+    ok(await storeSent(tx, message, ctx.now())),
+  );
 }
 
 async function lastSentAt({ db }: Ctx): Promise<Date> {

@@ -3,6 +3,7 @@ import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { listedPeople } from '#kit/context/declared-addresses.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { textList } from '#kit/db/parameters.ts';
 import { inForceOn } from '../core/in-force.queries.ts';
 
 /** By address, those of these kinds of record that it has in the lists of this mandate's organisation. An `account` has a role in force. */
@@ -18,6 +19,8 @@ export async function listedKinds(
       where "territoryId" = (select organisation_id from people.mandate where id = ${mandateId})
       union all select email, 'account' from people.person join people.mandate on person_id = person.id
       where ${inForceOn(civilDay(ctx.now()))}) as known
-    where email = any(${addresses}::text[]) and kind = any(${kinds}::text[]) group by email`.execute(ctx.db);
+    where email = any(${textList(addresses)}) and kind = any((select ${kinds}::text[])::text[]) group by email`.execute(
+    ctx.db,
+  );
   return new Map(rows.map((row) => [row.email, row.kinds]));
 }

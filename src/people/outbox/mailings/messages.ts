@@ -199,8 +199,8 @@ export const writingWords = {
     en: 'Sending should take less than five minutes.',
   },
   takes: {
-    fr: (time: string) => `L’envoi prendra au moins ${time}.`,
-    en: (time: string) => `Sending will take at least ${time}.`,
+    fr: (time: string) => `L’envoi devrait prendre au moins ${time}.`,
+    en: (time: string) => `Sending should take at least ${time}.`,
   },
   perHour: {
     fr: (count: string) => `${count} courriels par heure`,

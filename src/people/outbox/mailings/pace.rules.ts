@@ -3,7 +3,7 @@
 import type { MailLimits } from '#kit/context/hosting.ts';
 import { priorities } from './priority.rules.ts';
 
-/** The outbox sends at most 50 messages every 2 seconds. */
+/** For the estimate only. A mail server on another machine seldom takes more over one connection. */
 const perSecondMax = 25;
 
 /** Messages of any kind that left in the past hour and day, and those to many that wait. */
