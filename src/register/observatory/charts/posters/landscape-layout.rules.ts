@@ -1,4 +1,5 @@
 // Where a band's boxes stand, and the names in each: on a grid of columns and rows.
+import { memoize } from '#kit/base/memoize.ts';
 import { nameWidth } from '#kit/pdf/name-width.ts';
 
 export const sizes = { column: 110, row: 27, head: 33, padding: 10, gap: 8, icon: 24, text: 13 } as const;
@@ -31,13 +32,15 @@ export interface PlacedBox<Box extends BoxContent<Entry>> extends Rectangle {
 
 const around = 2 * sizes.padding + sizes.gap;
 
-function spanOf({ name, isLarge }: Entry, column: number): number {
-  return isLarge || sizes.icon + nameWidth(name, sizes.text) > column + 6 ? 2 : 1;
+const widthOf = memoize(({ name }: Entry): number => sizes.icon + nameWidth(name, sizes.text));
+
+function spanOf(entry: Entry, column: number): number {
+  return entry.isLarge || widthOf(entry) > column + 6 ? 2 : 1;
 }
 
-function cellsOf({ entries }: BoxContent<Entry>): number {
-  return entries.reduce((sum, one) => sum + spanOf(one, sizes.column) * (one.isLarge ? 2 : 1), 0);
-}
+const cellsOf = memoize(({ entries }: BoxContent<Entry>): number =>
+  entries.reduce((sum, one) => sum + spanOf(one, sizes.column) * (one.isLarge ? 2 : 1), 0),
+);
 
 function leastColumns(box: BoxContent<Entry>): number {
   const hasLongTitle = nameWidth(`${box.title} ${box.count}`, 16) > sizes.column;
@@ -85,16 +88,22 @@ function fill<Box extends BoxContent<Entry>>(
     width: Math.round(across * column),
     height: down * sizes.row,
   });
-  const names = box.entries.flatMap((entry) => {
+  // For each shape, the first cell that may still take it: a cell is never freed.
+  const starts: number[] = [];
+  const names: PlacedBox<Box>['names'][number][] = [];
+  for (const entry of box.entries) {
+    if (taken.size === size) break;
     const [across, down] = [Math.min(columns, spanOf(entry, column)), entry.isLarge ? 2 : 1];
-    for (let cell = 0; cell < size && taken.size < size; cell += 1) {
+    const shape = 2 * down + across;
+    for (let cell = starts[shape] ?? 0; cell < size; cell += 1) {
+      starts[shape] = cell + 1;
       const cells = [cell, cell + across - 1].flatMap((one) => [one, one + (down - 1) * columns]);
       if ((cell % columns) + across > columns || cells.some((one) => one >= size || taken.has(one))) continue;
       for (const one of cells) taken.add(one);
-      return [{ ...at(cell, across, down), entry }];
+      names.push({ ...at(cell, across, down), entry });
+      break;
     }
-    return [];
-  });
+  }
   if (names.length < box.count && !isCut) return fill(box, { x, y, width }, columns, rowsMax, true);
   const last = Math.max(-1, ...taken) + Number(isCut);
   const height = sizes.head + (Math.floor(last / columns) + 1) * sizes.row + 7;

@@ -1,6 +1,7 @@
 // The landscape as a poster: a coloured label for each band, and its boxes beside it. On a phone they go under it.
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { memoize } from '#kit/base/memoize.ts';
 import { formatShortAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { listWords } from '#register/actors/core/messages.ts';
@@ -40,6 +41,16 @@ interface PlacedBand {
   readonly placed: readonly PlacedBox<Box>[];
 }
 
+/** The same objects at each height that is tried, so that a name is measured once. */
+const boxesOf = memoize((band: Band<LandscapeEntry>, lang: Lang): Box[] =>
+  band.boxes.map(({ label, count, filters, rows }) => {
+    const entries = rows.map((one) =>
+      one.isClosed ? { ...one, name: one.name + landscapeWords.closed[lang] } : one,
+    );
+    return { title: label[lang], count, filters, entries };
+  }),
+);
+
 function placeBands(
   landscape: Landscape,
   canvas: Omit<Canvas, 'href' | 'logos'>,
@@ -50,15 +61,8 @@ function placeBands(
   const left = isNarrow ? 0 : labelWidth + sizes.gap;
   let y = 1;
   const bands = landscape.bands.map((band) => {
-    const boxes = band.boxes.map(({ label, count, filters, rows }) => {
-      const entries = rows.map((one) => ({
-        ...one,
-        name: one.name + (one.isClosed ? landscapeWords.closed[lang] : ''),
-      }));
-      return { title: label[lang], count, filters, entries };
-    });
     const frame = { x: left + 1, y: isNarrow ? y + stripHeight + 6 : y, width: width - left - 2 };
-    const { placed, bottom } = placeBoxes(boxes, frame, rowsMax);
+    const { placed, bottom } = placeBoxes(boxesOf(band, lang), frame, rowsMax);
     const label = {
       x: 0,
       y,
