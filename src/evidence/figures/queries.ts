@@ -52,9 +52,10 @@ export async function readFigures(ctx: Pick<Ctx, 'db'>, choice: Choice = {}): Pr
     .orderBy('f.added_at')
     .orderBy('f.id');
   if (choice.figureIds) figures = figures.where('f.id', 'in', choice.figureIds);
-  const [indicatorRows, figureRows, sources, territories] = await Promise.all([
+  const figureRows = await figures.execute();
+  if (choice.figureIds && figureRows.length === 0) return [];
+  const [indicatorRows, sources, territories] = await Promise.all([
     indicators.execute(),
-    figures.execute(),
     sourcesById(ctx),
     otherTerritories(ctx),
   ]);

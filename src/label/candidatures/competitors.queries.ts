@@ -56,7 +56,7 @@ export async function onTheMap(
   eyes: Eyes,
 ): Promise<OnTheMap> {
   const { rows } = await sql<Row>`
-    with e as materialized (${callSummaries})
+    with e as materialized (${callSummaries}), t as materialized (select candidature_id, kind, code from label.standing_territory)
     select candidature.id, candidature.slug, title_fr, title_en, carrier, state, variant,
       ${selectLabelFacts('candidature')} as facts, e.parameters,
       coalesce((select renews from label.renewal where candidature_id = candidature.id), candidature.id) as label_id,
@@ -64,7 +64,7 @@ export async function onTheMap(
       case when city is not null then jsonb_build_object('city', city, 'country', country) end as abroad
     from label.candidature as candidature
     join e on e.id = candidature.edition_id
-    left join label.standing_territory as t on t.candidature_id = candidature.id
+    left join t on t.candidature_id = candidature.id
     where candidature.id = ${id} or (e.slug = ${call.slug} and standing = ${standing} and state not in ('abandoned', 'closed') and ${isKnownTo(eyes)})
     group by candidature.id, e.parameters order by title_fr, candidature.slug`.execute(ctx.db);
   const {

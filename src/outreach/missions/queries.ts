@@ -9,12 +9,11 @@ import { listOrganisations, mainOrganisation } from '#people/public.ts';
 import {
   type Actor,
   everyActor,
-  findActor,
+  findActors,
   formerNames,
   isSameOrganisation,
   listActors,
   slugInLink,
-  survivorOf,
 } from '#register/public.ts';
 import { missionArea } from '../core/access.rules.ts';
 import {
@@ -39,7 +38,7 @@ export async function listTerritories(ctx: Pick<Ctx, 'db'>): Promise<NamedTerrit
 
 /** Who stands for a profile today: itself, the one it was merged into, or nobody once withdrawn. */
 export async function actorNow(ctx: Ctx, slug: string): Promise<Actor | null> {
-  return (await findActor(ctx, (await survivorOf(ctx, slug)) ?? slug))?.actor ?? null;
+  return (await findActors(ctx, [slug], { ofAnyTerritory: true })).get(slug) ?? null;
 }
 
 /** By the address of a profile or by a whole name: a name that only comes close sends nobody abroad. */
@@ -190,15 +189,12 @@ export async function findMission(
     .where('mission', '=', slug)
     .groupBy('actor')
     .execute();
-  const turns = [];
-  for (const one of lastTurns)
-    turns.push({ ...one, goes: one.turn % 2 === 1 ? await actorNow(ctx, one.actor) : null });
-  const companies = [];
-  for (const one of added)
-    companies.push({
-      ...one,
-      goes: one.profile && one.turn % 2 === 1 ? await actorNow(ctx, one.profile) : null,
-    });
+  const slugs = [...lastTurns.map((one) => one.actor), ...added.flatMap((one) => one.profile ?? [])];
+  const actors = await findActors(ctx, slugs, { ofAnyTerritory: true });
+  const goes = (turn: number, actor: string | null): Actor | null =>
+    (turn % 2 === 1 && actors.get(actor ?? '')) || null;
+  const turns = lastTurns.map((one) => ({ ...one, goes: goes(one.turn, one.actor) }));
+  const companies = added.map((one) => ({ ...one, goes: goes(one.turn, one.profile) }));
   const awards = plan.award_id ? await readAwards(ctx, isAbroad) : [];
   const award = awards.find((one) => one.id === plan.award_id) ?? null;
   return { ...plan, announcerId: plan.owner_id, award, turns, companies, results };

@@ -1,4 +1,5 @@
 import { type Champion, listCohorts, readChampions, shortened } from '#champions/public.ts';
+import { cached } from '#journal/public.ts';
 import { counted } from '#kit/base/grammar.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -58,7 +59,12 @@ function sourcesOf(champions: readonly Champion[]): string[] {
 }
 
 /** The first `most` champions by rank, as the public sees them. Without a published selection, the best-funded companies. */
-export async function leadersBlock(
+export const leadersBlock: typeof readLeadersBlock = cached({
+  key: (ctx: Ctx, most: number) => JSON.stringify([ctx.territory?.id, ctx.places, civilDay(ctx.now()), most]),
+  load: readLeadersBlock,
+});
+
+async function readLeadersBlock(
   reader: Ctx,
   most: number,
 ): Promise<{ block: AnswerBlock; hasChampions: boolean } | null> {

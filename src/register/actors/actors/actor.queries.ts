@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { prepared } from '#kit/db/connection.ts';
-import { among } from '#kit/db/parameters.ts';
+import { among, textList } from '#kit/db/parameters.ts';
 import type { Actor, ActorRelation, ColumnValue, FactSource, Mark, OwnField } from '../core/actor.rules.ts';
 import { byProperty } from '../core/plain-fields.rules.ts';
 import { actorIdOf, owned, type Reader } from '../core/territory.queries.ts';
@@ -237,13 +237,19 @@ export async function findActor(ctx: Reader, slug: string): Promise<ActorProfile
 }
 
 /** The listed actors among these slugs, by slug; one that was merged answers as the profile that stands for it. */
-export async function findActors(ctx: Reader, slugs: readonly string[]): Promise<ReadonlyMap<string, Actor>> {
+export async function findActors(
+  ctx: Reader,
+  slugs: readonly string[],
+  { ofAnyTerritory = false } = {},
+): Promise<ReadonlyMap<string, Actor>> {
   const wanted = slugs.filter((slug) => /^[a-z0-9-]+$/.test(slug));
   if (wanted.length === 0) return new Map();
   const { rows } = await sql<ActorDbRow & { readonly asked: string }>`
     select ${actorColumns}, asked.slug as asked from register.actor as asked
     join register.actor as a on a.id = coalesce(asked.survivor_id, asked.id) and ${listedFor(ctx, 'a')} ${actorSources}
-    where asked.slug = any(${wanted}::text[]) and ${owned(ctx, 'a')}`.execute(ctx.db);
+    where asked.slug = any(${textList(wanted)}) and ${ofAnyTerritory ? sql`true` : owned(ctx, 'a')}`.execute(
+    ctx.db,
+  );
   const nameOf = await facetNames(ctx);
   return new Map(rows.map((row) => [row.asked, readActor(row, nameOf)]));
 }

@@ -6,6 +6,7 @@ import { compareTexts } from '#kit/cache/sorted-rows.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { earliestDay } from '#kit/dates/partial-date.ts';
 import type { ReadDb } from '#kit/db/database.ts';
+import { textList } from '#kit/db/parameters.ts';
 import { namedActors } from '../actors/finder.queries.ts';
 import type { ActorName } from '../core/actor.rules.ts';
 import { cachedForActors, idsOfSlugs, thoseActors } from '../core/cache.queries.ts';
@@ -185,7 +186,7 @@ async function factsBySlug(
   const { rows } = await sql<{ slug: string; id: string; isBought: boolean }>`
     select asked.slug, a.id, asked.id <> a.id and register.holder(asked.id) <> a.id as "isBought"
     from register.actor as asked join register.actor as a on a.id = coalesce(asked.survivor_id, asked.id)
-    where asked.slug = any(${slugs}::text[]) and ${isShown} ${options ? sql`` : sql`and a.state = 'listed'`}`.execute(
+    where asked.slug = any(${textList(slugs)}) and ${isShown} ${options ? sql`` : sql`and a.state = 'listed'`}`.execute(
     db,
   );
   const ids = rows.map((row) => row.id);

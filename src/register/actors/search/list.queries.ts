@@ -2,7 +2,7 @@ import { sql } from 'kysely';
 import { memoize } from '#kit/base/memoize.ts';
 import { plainText } from '#kit/base/text.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { preparedIfFew } from '#kit/db/parameters.ts';
+import { preparedIfFew, textList } from '#kit/db/parameters.ts';
 import { findKnownUnits } from '#sirene/public.ts';
 import {
   type ActorDbRow,
@@ -210,7 +210,7 @@ export async function listedActors(
 ): Promise<Actor[]> {
   const state = options ? visibleTo(ctx, 'a') : listedFor(ctx, 'a');
   const { rows } = await sql<ActorDbRow>`select ${cardColumns} from register.actor as a ${actorSources}
-    where a.slug = any(${slugs}::text[]) and ${state} order by a.sort_name collate "C", a.slug`.execute(
+    where a.slug = any(${textList(slugs)}) and ${state} order by a.sort_name collate "C", a.slug`.execute(
     ctx.db,
   );
   const nameOf = await facetNames(ctx);
