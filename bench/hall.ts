@@ -1,37 +1,58 @@
+// Options: TOTEM_BENCH_BASELINE (another installed checkout, measured in turns), PARTS (result,ballots), ROUNDS (5).
 import { randomUUID } from 'node:crypto';
 import { deskWords } from '#council/sittings/desk.messages.ts';
 import { resultWords } from '#council/votes/messages.ts';
-import { startApp } from '../test/browser/start-app.ts';
+import { type RunningApp, startApp } from '../test/browser/start-app.ts';
 import { freshDatabase, postgresServer } from '../test/postgres/server.ts';
 import { benchBallots } from './ballots.ts';
 import { enter, formOf, openScreens, press, quiet, seats, sitting } from './hall-people.ts';
 import { HallScreen, textOf } from './hall-screen.ts';
 import { HttpLine } from './http-line.ts';
-import { delayLine } from './load.ts';
+import { delayLine, inTurns, median } from './load.ts';
 
 const spectators = 1000;
-const rounds = 5;
+const rounds = Number(process.env['ROUNDS'] ?? 5);
+const parts = process.env['PARTS'] ?? 'result,ballots';
+const baseline = process.env['TOTEM_BENCH_BASELINE'];
 const spreadMs = 1000;
 /**
  * The whole hall on one machine: 124 members vote while 1,000 spectators' streams are open (and the members' own, and the
  * two desks'), then the ballot is closed and every screen fetches the result; then ballots per second. Client and server share the cores.
  */
 export async function benchHall(say: (line: string) => void): Promise<void> {
-  await benchOn('embedded database', {}, say);
+  await benchOn('embedded database', async () => ({}), say);
   const server = await postgresServer();
   if (server) {
-    await benchOn('PostgreSQL server', { DATABASE_URL: await freshDatabase(server) }, say);
+    await benchOn('PostgreSQL server', async () => ({ DATABASE_URL: await freshDatabase(server) }), say);
     await server.stop();
   } else say('the hall on a PostgreSQL server: none to be had here');
-  await benchBallots(say);
+  if (parts.includes('ballots')) await benchBallots(say);
 }
 
 async function benchOn(
   name: string,
-  env: Record<string, string>,
+  envOf: () => Promise<Record<string, string>>,
   say: (line: string) => void,
 ): Promise<void> {
-  const app = await startApp({ env });
+  const halls = [await openHall(name, await startApp({ env: await envOf() }), say)];
+  if (baseline)
+    halls.push(
+      await openHall(`${name}, baseline`, await startApp({ env: await envOf(), cwd: baseline }), say),
+    );
+  const results = await inTurns(halls, rounds, (hall) => hall.ballot());
+  for (const hall of halls) await hall.report();
+  const medians = results.map((all) => `${median(all).toFixed(0)} ms (${all.map(Math.round).join(', ')})`);
+  say(`${name}: result on the last screen, median (target: 500): ${medians.join('; baseline: ')}`);
+}
+
+interface Hall {
+  /** Answers the milliseconds from its closing until the last screen has the result. */
+  ballot(): Promise<number>;
+  /** Also stops the program. */
+  report(): Promise<void>;
+}
+
+async function openHall(name: string, app: RunningApp, say: (line: string) => void): Promise<Hall> {
   const secretariat = await enter(app.url, 'council-secretariat');
   const president = await enter(app.url, 'council-president');
   await press(secretariat, `${sitting}/secretariat`, 'Noter l’arrivée de tous les membres');
@@ -55,7 +76,7 @@ async function benchOn(
   const seen: number[] = [];
   const shown: Record<'spectators' | 'members', number[]> = { spectators: [], members: [] };
   const closings: number[] = [];
-  for (let round = 0; round < rounds; round += 1) {
+  const ballot = async (): Promise<number> => {
     await press(president, `${sitting}/bureau`, 'Mettre aux voix le point 1');
     await quiet(screens);
     const form = await formOf(members[0] as HttpLine, `${sitting}/ma-place`, 'Voter');
@@ -72,31 +93,28 @@ async function benchOn(
     closings.push(closing.answered - closing.sent);
     for (const screen of watching) shown.spectators.push(delayOf(screen, closing.sent));
     for (const screen of [...own, ...desks]) shown.members.push(delayOf(screen, closing.sent));
+    const last = Math.max(...screens.map((screen) => delayOf(screen, closing.sent)));
     await press(president, `${sitting}/bureau`, 'Annuler le scrutin du point 1');
     await quiet(screens);
-  }
-  const all = [...shown.spectators, ...shown.members];
-  say(
-    `${name}: ${burst.length + spread.length} ballots sent, all acknowledged after their commit, ${screens.length} streams open`,
-  );
-  say(
-    `${name}: ${seats} ballots at the same instant, acknowledged: ${delayLine(burst)}; receipt read: ${delayLine(seen)}`,
-  );
-  say(`${name}: ${seats} ballots spread over one second, acknowledged: ${delayLine(spread)}`);
-  say(`${name}: closing answered: ${delayLine(closings)}`);
-  say(
-    `${name}: result on the ${spectators} spectators' screens after the closing is sent: ${delayLine(shown.spectators)}`,
-  );
-  say(
-    `${name}: result on the ${own.length} members' pages and ${desks.length} desks: ${delayLine(shown.members)}; on all: ${delayLine(all)}`,
-  );
-  say(
-    `${name}: screens that lost their stream or a refresh: ${screens.filter((one) => one.failures > 0).length}`,
-  );
-  const verdict = await new HttpLine(app.url).get('/journal/verification?format=json');
-  say(`${name}: journal after it all: ${verdict.status === 200 ? 'intact' : 'BROKEN'}`);
-  for (const screen of screens) screen.leave();
-  await app.stop();
+    return last;
+  };
+  const report = async (): Promise<void> => {
+    const verdict = await new HttpLine(app.url).get('/journal/verification?format=json');
+    for (const line of [
+      `${burst.length + spread.length} ballots sent, all acknowledged after their commit, ${screens.length} streams open`,
+      `${seats} ballots at the same instant, acknowledged: ${delayLine(burst)}; receipt read: ${delayLine(seen)}`,
+      `${seats} ballots spread over one second, acknowledged: ${delayLine(spread)}`,
+      `closing answered: ${delayLine(closings)}`,
+      `result on the ${spectators} spectators' screens after the closing is sent: ${delayLine(shown.spectators)}`,
+      `result on the ${own.length} members' pages and ${desks.length} desks: ${delayLine(shown.members)}`,
+      `screens that lost their stream or a refresh: ${screens.filter((one) => one.failures > 0).length}`,
+      `journal after it all: ${verdict.status === 200 ? 'intact' : 'BROKEN'}`,
+    ])
+      say(`${name}: ${line}`);
+    for (const screen of screens) screen.leave();
+    await app.stop();
+  };
+  return { ballot, report };
 }
 
 /** Nine spectators in ten read the public page in French, some in English, some look at the hall screen. */
