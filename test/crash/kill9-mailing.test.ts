@@ -47,6 +47,6 @@ test('kill -9 of two processes during a mailing: nobody is missed', { skip: with
     rmSync(dataFolder, { recursive: true, force: true });
   });
   const instance = { dataFolder, env: { DATABASE_URL: await freshDatabase(server) } };
-  const { interrupted, repeats } = await crashWhileMailing({ postfix, instance, recipients: 600, kills: 2 });
+  const { interrupted, repeats } = await crashWhileMailing({ postfix, instance, recipients: 2400, kills: 2 });
   assert.ok(repeats <= interrupted);
 });

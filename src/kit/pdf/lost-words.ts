@@ -6,7 +6,7 @@ import { printPdf } from './pdf.ts';
 import { printedText } from './printed-text.ts';
 
 /** Words with only French and English letters and punctuation do not need the compiler. */
-const needsTrial = /[^ -~À-ÿŒœ«»‘’“”–—…•°€]/u;
+const needsTrial = (text: string): boolean => /[^\s -~À-ÿŒœ«»‘’“”–—…•°€]/u.test(text);
 
 const trials = createCache<ReadonlySet<string>>(500_000, (words) => 100 + [...words].join('').length);
 
@@ -16,7 +16,7 @@ export function wordsOf(text: string): string[] {
 
 /** The words of these texts that would lose a character. */
 export async function lostWords(texts: readonly string[]): Promise<ReadonlySet<string>> {
-  const words = [...new Set(texts.flatMap(wordsOf))].filter((word) => needsTrial.test(word)).sort();
+  const words = [...new Set(texts.filter(needsTrial).flatMap(wordsOf))].filter(needsTrial).sort();
   if (words.length === 0) return new Set();
   return trials.get(sha256(words.join(' ')), '', async () => {
     const trial: Dossier = {

@@ -30,7 +30,7 @@ async function otherWarnings(
   const texts = textsIn([toFreeze.title, toFreeze.carrier, call, votes, blocks, others]);
   const letterTexts = new Map(signed.map((one) => [one.id, textsIn(one)]));
   const lost = await lostOrNone([...texts, ...[...letterTexts.values()].flat()]);
-  const losesSigns = (text: string): boolean => wordsOf(text).some((word) => lost.has(word));
+  const losesSigns = (text: string): boolean => lost.size > 0 && wordsOf(text).some((word) => lost.has(word));
   const items = texts.filter(losesSigns).map((text) => (
     <li key={text}>
       {words.SIGNS_UNPRINTABLE[lang]} <q>{text.slice(0, 80).toWellFormed()}</q>

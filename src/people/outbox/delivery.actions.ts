@@ -163,9 +163,6 @@ async function setAsideStaleMail(ctx: Ctx): Promise<void> {
   });
 }
 
-/** So that a run ends well within a task's time limit. */
-const runMs = 60_000;
-
 export function mailTask(mailer: Mailer, findLook: FindLook): RecurringTask {
   let hasRun = false;
   return {
@@ -174,7 +171,8 @@ export function mailTask(mailer: Mailer, findLook: FindLook): RecurringTask {
     run: async (ctx, { log, signal }) => {
       if (!hasRun && (await somethingDue(ctx))) await setAsideStaleMail(ctx);
       hasRun = true;
-      const end = performance.now() + runMs;
+      // A run ends well within a task's time limit.
+      const end = performance.now() + 60_000;
       while (performance.now() < end)
         if ((await deliverOutbox(ctx, mailer, log, signal, findLook)).sent < perRoundMax) return;
     },
@@ -225,28 +223,23 @@ interface Round {
 
 async function claim(ctx: Ctx, { limits, readSender, isInDoubt, delivered }: Round): Promise<Claimed | null> {
   const at = ctx.now();
-  const claimed = await record<Claimed | null, never>(
-    ctx,
-    delivered ? sentEvent(delivered) : [],
-    async (tx) => {
-      if (delivered) await storeSent(tx, delivered, at);
-      const last = await lastPriorityNow(tx, limits, ctx.now);
-      const { rows } = await sql<Omit<Claimed, keyof Sender> & { senderKey: string | null }>`
+  const events = delivered ? sentEvent(delivered) : [];
+  const claimed = await record<Claimed | null, never>(ctx, events, async (tx) => {
+    if (delivered) await storeSent(tx, delivered, at);
+    const last = await lastPriorityNow(tx, limits, ctx.now);
+    const { rows } = await sql<Omit<Claimed, keyof Sender> & { senderKey: string | null }>`
       update people.outbox_message set state = 'sending', attempts = attempts + 1, next_attempt_at = ${at}
       where id = (select id from people.outbox_message
         where state = 'waiting' and next_attempt_at <= ${at} and (useful_until <= ${at}) is not true and ${isNotHeld} and priority <= ${last}
         order by ${sql.raw(isInDoubt ? 'refused_at nulls first,' : '')} priority, useful_until, created_at limit 1 for update skip locked)
       returning id, recipient, subject, ${wholeBody} as body, attempts, priority, mandate_id as "mandateId", listed_as as "listedAs",
-        created_at as "createdAt", bulk, refused_at as "refusedAt", attachment, about, format,
-        mailing_id::text || row(mandate_id, organisation_id, office_role, reply_to)::text as "senderKey"`.execute(
-        tx,
-      );
-      const [message] = rows;
-      if (!message) return ok(null);
-      const reader = { db: readOnly(tx), now: ctx.now };
-      return ok({ ...message, ...(await readSender(reader, message.id, message.senderKey)) });
-    },
-  );
+        created_at as "createdAt", bulk, refused_at as "refusedAt", mailing_id::text || row(mandate_id, organisation_id, office_role, reply_to)::text as "senderKey",
+        attachment, about, format`.execute(tx);
+    const [message] = rows;
+    if (!message) return ok(null);
+    const reader = { db: readOnly(tx), now: ctx.now };
+    return ok({ ...message, ...(await readSender(reader, message.id, message.senderKey)) });
+  });
   return claimed.ok ? claimed.value : null;
 }
 

@@ -59,12 +59,7 @@ function sourcesOf(champions: readonly Champion[]): string[] {
 }
 
 /** The first `most` champions by rank, as the public sees them. Without a published selection, the best-funded companies. */
-export const leadersBlock: typeof readLeadersBlock = cached({
-  key: (ctx: Ctx, most: number) => JSON.stringify([ctx.territory?.id, ctx.places, civilDay(ctx.now()), most]),
-  load: readLeadersBlock,
-});
-
-async function readLeadersBlock(
+async function readLeaders(
   reader: Ctx,
   most: number,
 ): Promise<{ block: AnswerBlock; hasChampions: boolean } | null> {
@@ -97,6 +92,12 @@ async function readLeadersBlock(
     block: { id: championsId, kind: 'champions', day, fr: texts('fr'), en: texts('en'), logos },
   };
 }
+
+export const leadersBlock: typeof readLeaders = cached({
+  key: (ctx: Ctx & { places?: unknown }, most: number) =>
+    JSON.stringify([ctx.territory?.id, ctx.places, civilDay(ctx.now()), most]),
+  load: readLeaders,
+});
 
 /** Null until the territory has published a selection. */
 export async function championsBlock(ctx: Ctx): Promise<AnswerBlock | null> {

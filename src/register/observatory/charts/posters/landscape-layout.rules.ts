@@ -94,9 +94,8 @@ function fill<Box extends BoxContent<Entry>>(
   for (const entry of box.entries) {
     if (taken.size === size) break;
     const [across, down] = [Math.min(columns, spanOf(entry, column)), entry.isLarge ? 2 : 1];
-    const shape = 2 * down + across;
-    for (let cell = starts[shape] ?? 0; cell < size; cell += 1) {
-      starts[shape] = cell + 1;
+    for (let cell = starts[2 * down + across] ?? 0; cell < size; cell += 1) {
+      starts[2 * down + across] = cell + 1;
       const cells = [cell, cell + across - 1].flatMap((one) => [one, one + (down - 1) * columns]);
       if ((cell % columns) + across > columns || cells.some((one) => one >= size || taken.has(one))) continue;
       for (const one of cells) taken.add(one);

@@ -44,9 +44,8 @@ interface PlacedBand {
 /** The same objects at each height that is tried, so that a name is measured once. */
 const boxesOf = memoize((band: Band<LandscapeEntry>, lang: Lang): Box[] =>
   band.boxes.map(({ label, count, filters, rows }) => {
-    const entries = rows.map((one) =>
-      one.isClosed ? { ...one, name: one.name + landscapeWords.closed[lang] } : one,
-    );
+    const closed = landscapeWords.closed[lang];
+    const entries = rows.map((one) => (one.isClosed ? { ...one, name: one.name + closed } : one));
     return { title: label[lang], count, filters, entries };
   }),
 );
