@@ -5,7 +5,7 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } fro
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type RunningApp, startApp } from '../test/browser/start-app.ts';
-import { median, quantile } from './load.ts';
+import { inTurns, median, quantile } from './load.ts';
 import { alsoRead, findPages, type Page, pageRoutes, type Site, signIn, write } from './pages-readers.ts';
 import { time } from './pages-timing.ts';
 
@@ -83,11 +83,12 @@ async function compare(before: Site, now: Site, page: Page): Promise<Comparison>
   const sites = [before, now];
   // PostgreSQL plans a statement anew for its first five runs.
   for (let warm = 0; warm < 5; warm += 1) await Promise.all(sites.map((site) => time(site, page)));
-  await Promise.all(sites.map(write));
-  const afterWrite: Pair = [await time(before, page), await time(now, page)];
-  const samples: Pair[] = [];
-  while (samples.length < rounds) samples.push([await time(before, page), await time(now, page)]);
-  const usual: Pair = [median(samples.map(([ms]) => ms)), median(samples.map(([, ms]) => ms))];
+  const medians = async (measure: (site: Site) => Promise<number>): Promise<Pair> => {
+    const [first = [], second = []] = await inTurns(sites, rounds, measure);
+    return [median(first), median(second)];
+  };
+  const afterWrite = await medians((site) => write(site).then(() => time(site, page)));
+  const usual = await medians((site) => time(site, page));
   return { page, usual, afterWrite };
 }
 
@@ -99,7 +100,10 @@ function report(say: Say, comparisons: readonly Comparison[]): void {
   say(
     `pages against the baseline, ${size.actors} actors and ${size.awards} awards: ${comparisons.length} pages`,
   );
-  const titles = { usual: `median of ${rounds} requests`, afterWrite: 'first request after a write' };
+  const titles = {
+    usual: `median of ${rounds} requests`,
+    afterWrite: `median of ${rounds} first requests after a write`,
+  };
   for (const kind of ['usual', 'afterWrite'] as const) {
     const pairs = comparisons.map((one) => one[kind]);
     const mean = (side: 0 | 1): number => pairs.reduce((sum, pair) => sum + pair[side], 0) / pairs.length;
