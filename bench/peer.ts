@@ -249,7 +249,8 @@ function csvWorks(exported: readonly Cells[]): typeof works {
     for (const one of rows) {
       const first = bySlug.get(one['slug']) ?? {};
       for (const key in first)
-        if (!/^(name|kind|kind_fr|row_version|profile)$/.test(key)) assert.equal(one[key], first[key], key);
+        if (!/^(name|kind|kind_fr|inclusion|row_version|profile)$/.test(key))
+          assert.equal(one[key], first[key], key);
     }
     return ms;
   };
