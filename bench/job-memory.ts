@@ -2,6 +2,7 @@
 // Options: SHARES (0.1,1); JOBS (all, or names from job-memory-jobs.ts); HOMES (PostgreSQL, or embedded, or both);
 // HEAP, in MB, for another size of host. JOBS=page runs only the pages, after the two imports that they need.
 // With TOTEM_BENCH_BASELINE, another installed checkout, the JOBS run there and here in turns, ROUNDS times (1), on PostgreSQL.
+import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -82,6 +83,12 @@ async function compareShare(
     for (let round = 1; round <= Number(process.env['ROUNDS'] ?? 1); round += 1)
       for (const cwd of [other, undefined]) {
         const copy = await freshDatabase(server, new URL(filled).pathname.slice(1));
+        // Apart, since it may build the program.
+        execFileSync(process.execPath, ['bin/totem.mjs', 'migrate', '--data', folder], {
+          cwd,
+          env: { DATABASE_URL: copy },
+          stdio: 'ignore',
+        });
         const site = new MeasuredSite(folder, copy, first.cookie, cwd);
         await measureJobs(say, `${cwd ? 'The baseline' : 'This checkout'}, round ${round}`, site, compared);
       }
