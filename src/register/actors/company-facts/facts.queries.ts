@@ -73,20 +73,9 @@ function withFigures(
   for (const { id, slug, name, kind, siren, communeCode, domains, activeFrom, activeUntil } of rows) {
     const { facts = noFacts, years } = figuresOf(id) ?? {};
     if (!companyKinds.includes(kind) && Object.values(facts).every((one) => one.length === 0)) continue;
-    const company = {
-      id,
-      slug,
-      name,
-      kind,
-      siren,
-      communeCode,
-      domains,
-      activeFrom,
-      activeUntil,
-      facts,
-    } as Company;
+    const company = { id, slug, name, kind, siren, communeCode, domains, activeFrom, activeUntil, facts };
     const brackets = years ? headcountBrackets(years) : [];
-    companies.push(brackets.length > 0 ? Object.assign(company, { brackets }) : company);
+    companies.push((brackets.length > 0 ? Object.assign(company, { brackets }) : company) as Company);
   }
   return companies;
 }
