@@ -26,7 +26,7 @@ const sizes = (process.env['PICTURES'] ?? `2,20,${embedsMax}`).split(',').map(Nu
 const dossiers = Number(process.env['DOSSIERS'] ?? 0);
 
 /** Enlarged noise compresses no better than a photograph. */
-async function photograph(): Promise<File> {
+export async function photograph(): Promise<File> {
   const noise = { type: 'gaussian', mean: 128, sigma: 40 } as const;
   const small = sharp({ create: { width: 500, height: 375, channels: 3, background: 'grey', noise } });
   const jpeg = await sharp(await small.png().toBuffer())

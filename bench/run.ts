@@ -8,6 +8,7 @@ import { benchApplicationList } from './application-list.ts';
 import { benchAssignment } from './assignment.ts';
 import { benchCalibration } from './calibration.ts';
 import { benchCampaign } from './campaign.ts';
+import { benchCase } from './case.ts';
 import { benchChampions } from './champions.ts';
 import { benchContactSheet } from './contact-sheet.ts';
 import { benchCrash } from './crash.ts';
@@ -90,6 +91,7 @@ const benches = {
   'table-browser': benchTableBrowser,
   'table-first-use': benchTableFirstUse,
   'territory-page': benchTerritoryPage,
+  case: benchCase,
   'table-memory': benchTableMemory,
   'stock-import': benchStockImport,
   'stock-filter': benchStockFilter,

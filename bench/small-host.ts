@@ -22,7 +22,7 @@ const root = fileURLToPath(new URL('../', import.meta.url));
 const node = process.env['TOTEM_BENCH_NODE'] ?? process.execPath;
 const parts = process.env['PARTS'] ?? 'files,peaks,heap';
 const rounds = Number(process.env['ROUNDS'] ?? 3);
-const options = ['--max-old-space-size=256', '--max-semi-space-size=4'];
+export const smallHostOptions = ['--max-old-space-size=256', '--max-semi-space-size=4'];
 const heapProbe = ['--expose-gc', `--import=${new URL('./heap-probe.mjs', import.meta.url)}`];
 const pages = ['/mon-espace', '/', '/acteurs', '/territoire/acteurs', '/acteurs/tableau', '/acteurs/carte'];
 const dossierPdf = '/candidatures/digital-grenoble-repetition/dossier.pdf';
@@ -68,7 +68,7 @@ async function peakOfFiveFiles(cwd: string, rows: readonly string[][]): Promise<
   }
 }
 
-async function peakDuring(program: Program, work: () => Promise<unknown>): Promise<number> {
+export async function peakDuring(program: Program, work: () => Promise<unknown>): Promise<number> {
   // Sets the peak back to the present resident size.
   writeFileSync(`/proc/${program.pid}/clear_refs`, '5');
   const isOver = new AbortController();
@@ -98,7 +98,7 @@ async function measureCheckout(say: Say, cwd: string, rows: readonly string[][])
 }
 
 export function launchOf(cwd: string, data: string, more: readonly string[] = []): Launch {
-  const args = [...options, ...more, 'bin/totem.mjs', 'start', '--data', data];
+  const args = [...smallHostOptions, ...more, 'bin/totem.mjs', 'start', '--data', data];
   return { node, args, cwd, env: { LOG_LEVEL: 'warn' }, ready: '/readyz' };
 }
 

@@ -30,7 +30,7 @@ export interface ResizedImage {
   readonly bytes: Buffer;
   readonly width: number;
   readonly height: number;
-  /** Whether it shows nothing on a white ground. */
+  /** Whether it shows nothing on a white ground. Totem's own drawings are not checked. */
   readonly isBlankOnWhite: boolean;
 }
 
@@ -94,8 +94,8 @@ async function resize(job: ImageJob): Promise<ImageAnswer> {
     );
     if (format === 'jpeg') onWhite(image);
     const { data, info } = await image.toFormat(format).toBuffer({ resolveWithObject: true });
-    const pixels = await onWhite(sharp(data)).raw().toBuffer();
-    const isBlankOnWhite = pixels.every((value) => value > 245);
+    const pixels = job.hasSiteFont ? null : await onWhite(sharp(data)).raw().toBuffer();
+    const isBlankOnWhite = pixels?.every((value) => value > 245) ?? false;
     return { bytes: data, width: info.width, height: info.height, isBlankOnWhite };
   } catch (error) {
     return String(error).includes('pixel limit') ? 'IMAGE_TOO_BIG' : 'IMAGE_BROKEN';

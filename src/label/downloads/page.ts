@@ -16,6 +16,7 @@ import type { IssuedFile } from '#people/public.ts';
 import { ownDossier } from '../candidatures/access.page.ts';
 import type { Deposit } from '../candidatures/deposits.queries.ts';
 import { drawLook } from '../dossier/embeds/look.actions.ts';
+import { svgIn } from '../dossier/embeds/map.rules.ts';
 import { pictureResponse } from '../dossier/embeds/pictures.page.ts';
 import { readableDeposit } from '../filing/deposit.page.tsx';
 import { readFiling } from '../filing/queries.ts';
@@ -135,8 +136,9 @@ async function draftFile(visit: Visit, version: DossierVersion, format: Format):
   const { candidature, content } = version;
   const name = fileName(version, lang);
   const printed = await readPrintedDossier(ctx, version);
-  // A PDF draws a map from its SVG.
-  const pictures = await drawLook(visit, candidature, format === 'pdf' ? [] : blocksOf(content));
+  // A PDF draws a map from its SVG, and a DOCX needs it in one language.
+  const maps = blocksOf(content).map((one) => (format === 'zip' ? one : { svg: svgIn(one, lang) }));
+  const pictures = await drawLook(visit, candidature, format === 'pdf' ? [] : maps);
   const render = (as: 'pdf' | 'docx'): Promise<Uint8Array> =>
     oneLargeDocumentAtATime(async () => {
       const { document, head } = await dossierSource(ctx, printed, pictures, lang);

@@ -7,7 +7,6 @@ import type { Visit } from '#kit/http/visit.ts';
 import { logoBytes } from '#register/public.ts';
 import type { Candidature } from '../../candidatures/queries.ts';
 import {
-  type AnswerBlock,
   type AnswerImage,
   type Branding,
   blocksOf,
@@ -30,7 +29,7 @@ export interface DrawnLook {
 export async function drawLook(
   { ctx, site: { identity } }: Pick<Visit, 'ctx' | 'site'>,
   candidature: Candidature,
-  blocks: readonly AnswerBlock[],
+  blocks: readonly { readonly svg?: string | undefined; readonly svgEn?: string }[],
 ): Promise<DrawnLook> {
   const made = new Map<string, Buffer>();
   const make = async (source: Buffer | null, options: ResizeOptions): Promise<ImageFile | null> => {

@@ -75,6 +75,7 @@ export function placeAround(commune: string, level: TerritoryKind): string | und
 /** The populations of EPCI and of communes are not of the same census, so both sides take the one or the other. */
 function everyPlace(level: TerritoryKind, isOfEpcis: boolean): Omit<Area, 'tally'>[] {
   if (isOfEpcis) return everyEpci();
+  if (level === 'commune') return [...frenchCommunes().byCode.values()];
   return everyTerritory()
     .filter(({ kind }) => kind === level)
     .map(({ code, name, communes }) => ({ code, name, population: populationOf(communes) }));
@@ -114,11 +115,13 @@ function areasOf(
   const inside = new Set(places.flatMap((place) => place.communes));
   const touched = new Set([...inside].map((code) => placeAround(code, level)));
   const byPlace = Map.groupBy(Object.entries(communes), ([code]) => placeAround(code, level));
+  const tallies = new Map([...byPlace].map(([code, all]) => [code, sumOfTallies(all.map(([, one]) => one))]));
+  const none = emptyTally();
   const isOfEpcis = places.every(({ kind }) => kind === 'epci');
   const all = everyPlace(level, isOfEpcis);
   const others = all
     .filter(({ code, population }) => !touched.has(code) && population > 0)
-    .map((one) => ({ ...one, tally: sumOfTallies(byPlace.get(one.code)?.map(([, tally]) => tally) ?? []) }));
+    .map(({ code, name, population }) => ({ code, name, population, tally: tallies.get(code) ?? none }));
   const [only, second] = places;
   const named = only && !second ? only : { code: '', name: '' };
   const population = isOfEpcis

@@ -1,0 +1,119 @@
+// A territory with two national lists, its findings, a dossier, a report and a paid membership.
+import assert from 'node:assert/strict';
+import { toCsv } from '#kit/formats/csv.ts';
+import { externalCallsPath } from '#label/candidatures/navigation.component.tsx';
+import { dossierWords } from '#label/core/dossier.messages.ts';
+import { slideWords } from '#label/council-note/slides/messages.ts';
+import { externalWords } from '#label/external/messages.ts';
+import { memberWords } from '#register/community/memberships/messages.ts';
+import { findingWords } from '#register/observatory/findings/messages.ts';
+import { findingsPath } from '#register/public.ts';
+import { editWords } from '#reports/editing/messages.ts';
+import { listedNames, saveForm } from '../test/harness/actor-steps.ts';
+import { writeAnswer } from '../test/harness/dossier-steps.ts';
+import { beginImport } from '../test/harness/import-steps.ts';
+import type { Visitor } from '../test/harness/visitor.ts';
+import { photograph } from './dossier.ts';
+import { importList } from './real-lists.ts';
+import type { RealList } from './real-lists-expected.ts';
+
+export interface CaseSite {
+  readonly organisations: number;
+  readonly dossier: string;
+  readonly report: string;
+  readonly receipt: string;
+}
+
+/** The lists give no links, so a company in three gets an invented laboratory, and one in four an incubator. */
+function withLinks({ rows }: RealList): string {
+  const cells = rows.map((row, at) => [
+    ...Object.values(row),
+    at % 3 === 0
+      ? `Laboratoire ${['Aulne', 'Bouleau', 'Cyprès', 'Frêne', 'Mélèze', 'Noyer', 'Tilleul'][at % 7]}`
+      : '',
+    at % 4 === 0 ? `Incubateur ${['Grive', 'Héron', 'Loriot', 'Mésange', 'Pinson'][at % 5]}` : '',
+  ]);
+  return toCsv([...Object.keys(rows[0] ?? {}), 'Laboratoire', 'Incubateur'], cells);
+}
+
+const blocks = { Atouts: 'landscape', Projet: 'figures', Gouvernance: 'map', Budget: 'chart-creations' };
+
+async function writeDossier(lead: Visitor): Promise<string> {
+  const form = (await lead.get(`${externalCallsPath}/nouveau`)).form(externalWords.create);
+  const questions = Object.keys(blocks).join(' ?\n');
+  const { path } = await lead.send(form, { title: 'Dossier', callName: 'Appel', questions });
+  const dossier = path.replace(/\/dossier$/, '');
+  const paragraph = 'Nos 40 bénévoles travaillent avec les laboratoires et les écoles du territoire. '.repeat(
+    6,
+  );
+  for (const [question, block] of Object.entries(blocks))
+    await writeAnswer(
+      lead,
+      dossier,
+      question.toLowerCase(),
+      `${`${paragraph}\n\n`.repeat(5)}![](block:${block})`,
+    );
+  return dossier;
+}
+
+export async function fillCase(
+  lead: Visitor,
+  perimeter: string,
+  lists: readonly RealList[],
+): Promise<CaseSite> {
+  await lead.post('/territoire/perimetre/modifier', { perimeter });
+  for (const list of lists)
+    await importList(lead, list, () =>
+      beginImport(lead, list === lists[0] ? withLinks(list) : list.text, {
+        name: list.file,
+        source: { title: list.file },
+      }),
+    );
+  (await lead.send((await lead.get(findingsPath)).form(findingWords.keepBest))).withStatus(200);
+  const names = await listedNames(lead);
+  const members = await saveForm(lead, '/territoire/adherents/nouvelle', {
+    organisation: names[0] ?? '',
+    dues: '150',
+    paid: 'yes',
+    paidOn: new Date().toISOString().slice(0, 10),
+  });
+  const member = /\/territoire\/adherents\/[\da-f-]{36}/.exec(members.body)?.[0] ?? assert.fail(members.text);
+  (await lead.send((await lead.get(member)).form(memberWords.issueReceipt))).withStatus(200);
+  const period = { year: 'autre', from: '01/01/2025', to: '30/06/2025' };
+  const report = await lead.send(
+    (await lead.get('/territoire/rapports/nouveau')).form(editWords.save),
+    period,
+  );
+  return {
+    organisations: names.length,
+    dossier: await writeDossier(lead),
+    report: report.withStatus(200).path,
+    receipt: `${member}/recu`,
+  };
+}
+
+/** Only a cover takes a photograph, so the leading companies get one each as their logo. */
+export async function fillTwentySlides(lead: Visitor, dossier: string): Promise<void> {
+  const cover = (await lead.get(`${dossier}/dossier/couverture`)).form(dossierWords.save);
+  (await lead.send(cover, { altFr: 'Vue', credit: 'Essai', files: await photograph() })).withStatus(200);
+  const { actors } = JSON.parse((await lead.get('/acteurs.json')).body) as {
+    actors: { slug: string; name: string }[];
+  };
+  const talk = `${dossier}/dossier/presentation`;
+  const { text } = await lead.get(talk);
+  for (const { slug } of actors.filter(({ name }) => text.includes(` · ${name}`))) {
+    const body = new FormData();
+    body.set('files', await photograph());
+    assert.equal((await lead.raw(`/acteurs/${slug}/logo`, { method: 'POST', body })).status, 303);
+  }
+  const proposed = (await lead.get(talk)).root.querySelectorAll('ol.talk-slides > li').length;
+  for (let rank = proposed + 1; rank <= 20; rank += 1) {
+    const slide = {
+      title: `Objectif ${rank}`,
+      'figures-1-value': '5',
+      'figures-1-label': 'usines',
+      source: 'Essai',
+    };
+    (await lead.send((await lead.get(`${talk}/ajout`)).form(slideWords.save), slide)).withStatus(200);
+  }
+}
