@@ -15,7 +15,7 @@ export const storyWords = {
     en: (step: number) => `Step ${step} of ${stepCount}`,
   },
   preparing: { fr: 'Préparation…', en: 'Preparing…' },
-  toForm: { fr: 'Aller au formulaire', en: 'Go to the form' },
+  toForm: { fr: 'Aller à la tâche', en: 'Go to the task' },
   toTable: { fr: 'Ouvrir le tableau des entreprises', en: 'Open the table of companies' },
   table: {
     fr: 'Voici le tableau de votre équipe : les entreprises du territoire, tirées de vos listes. Totem y cherche vos arguments.',
@@ -128,8 +128,8 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
       open: 'landscape',
       label: { fr: 'Voir le paysage', en: 'See the landscape' },
       text: {
-        fr: 'Voici cette chaîne, entreprise par entreprise. Vos champions, ceux qui la mènent, sont encadrés.',
-        en: 'This is that chain, company by company. Your champions, the leading ones, have a frame.',
+        fr: 'Voici cette chaîne, entreprise par entreprise. Les grandes entreprises y sont comptées à part. Vos champions, ceux qui la mènent, sont encadrés.',
+        en: 'This is that chain, company by company, with large companies counted separately. Your champions, the leading ones, have a frame.',
       },
     },
   },
@@ -150,8 +150,8 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
     },
     see: { fr: 'Lire le dossier', en: 'Read the application' },
     outcome: () => ({
-      fr: 'Voici la première page de votre dossier : le projet, trois constats et vos champions.',
-      en: 'This is your application’s first page: the project, three findings and your champions.',
+      fr: 'Voici la première page de votre dossier : le projet, vos champions et les trois premiers constats de la liste. Les suivants, comme le vôtre, vont sur le site et dans la présentation.',
+      en: 'This is your application’s first page: the project, your champions and the first three findings on the list. Later ones, such as yours, go on the site and into the talk.',
     }),
   },
   support: {
@@ -166,7 +166,7 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
       label: { fr: 'Voir la présentation', en: 'See the talk' },
       text: {
         fr: 'Voici votre présentation au conseil, tirée des constats et du dossier. Elle se télécharge pour PowerPoint.',
-        en: 'This is your talk to the council, in French, drawn from the findings and the application. It downloads for PowerPoint.',
+        en: 'This is your talk to the council, drawn from the findings and the application. It is in French, except where it quotes your English answers. It downloads for PowerPoint.',
       },
     },
   },

@@ -211,6 +211,10 @@ export const landscapeWords = {
     fr: 'Une entreprise qui a plusieurs domaines figure une fois, dans le plus grand.',
     en: 'A company with several sectors appears once, in the largest.',
   },
+  largeApart: {
+    fr: 'Les grandes entreprises sont comptées à part, dans « Qui les entoure ».',
+    en: 'Large companies are counted separately, under “Around them”.',
+  },
   unknownLayer: {
     fr: 'La famille technologique des « Autres entreprises » n’est pas connue.',
     en: 'The technology group of “Other companies” is not known.',

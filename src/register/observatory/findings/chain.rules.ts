@@ -93,8 +93,8 @@ export function chainFinding(counts: ChainCounts, counted: Counted): Finding[] {
       },
       claim: `${claimed} ${shown}`,
       caption: {
-        fr: 'Organisations en activité, selon leur place dans la chaîne',
-        en: 'Active organisations, by their place in the chain',
+        fr: 'Organisations en activité, selon leur place dans la chaîne, grandes entreprises comprises',
+        en: 'Active organisations, by their place in the chain, large companies included',
       },
       picture: { kind: 'steps', items },
       caveat:
