@@ -19,12 +19,7 @@ import {
   leadingFirst,
   readLandscape,
 } from '#register/observatory/charts/landscape.queries.ts';
-import {
-  type Group,
-  groupNames,
-  hasLargeApart,
-  isSupport,
-} from '#register/observatory/charts/landscape.rules.ts';
+import { type Group, groupNames, isSupport } from '#register/observatory/charts/landscape.rules.ts';
 import { landscapeWords } from '#register/observatory/charts/messages.ts';
 import { bandColours, landscapeTitle } from '#register/observatory/charts/posters/landscape.component.tsx';
 import type { FindingNote } from '#register/observatory/findings/model/finding.rules.ts';
@@ -107,12 +102,11 @@ export async function readLeaders(reader: Ctx): Promise<Leaders> {
   const landscape = await readLandscape(ctx, localActors);
   const { ranked, perimeter, hasChampions, companies } = await readRanking(ctx);
   const hasLayers = landscape.bands.some(({ key }) => key !== 'support' && key !== unknownValue);
-  const apart = hasLargeApart(landscape.bands) ? landscapeWords.largeApart.fr : '';
   return {
     title: titleOf(landscape, hasLayers),
     note: { definition: blockWords.organisationsDefinition, perimeter, source: blockWords.directory, day },
     hasLayers,
-    remark: hasLayers ? apart : landscapeWords.once.fr,
+    remark: hasLayers ? '' : landscapeWords.once.fr,
     rows: rowsOf(landscape, hasLayers).map((row) => {
       const held = new Set(row.names.map(({ slug }) => slug));
       return { ...row, names: ranked.filter(({ slug }) => held.has(slug)).slice(0, namesInRow) };

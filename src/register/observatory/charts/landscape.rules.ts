@@ -54,11 +54,6 @@ export function isSupport(kind: Kind): boolean {
   return Object.hasOwn(supportKinds, kind);
 }
 
-/** The chain finding counts large companies in their layers, so the landscape must say that it does not. */
-export function hasLargeApart(bands: readonly Band<unknown>[]): boolean {
-  return bands.length > 1 && bands.some(({ filters }) => filters.kind.includes('large_company'));
-}
-
 function kindsOf(rows: readonly LandscapeRow[]): string[] {
   return [...new Set(rows.map((row) => row.kind))].sort();
 }

@@ -198,6 +198,7 @@ export const landscapeWords = {
     en: 'Organisations by technology group and sector',
   },
   closed: { fr: ' (fermée)', en: ' (closed)' },
+  withClosed: { fr: 'Les organisations fermées sont comptées.', en: 'Closed organisations are counted.' },
   seeAll: { fr: (count: string) => `Voir les ${count}`, en: (count: string) => `See all ${count}` },
   champions: { fr: 'Les champions sont encadrés', en: 'Champions are framed' },
   funded: { fr: 'Les mieux financées sont encadrées', en: 'The best funded are framed' },
@@ -210,10 +211,6 @@ export const landscapeWords = {
   once: {
     fr: 'Une entreprise qui a plusieurs domaines figure une fois, dans le plus grand.',
     en: 'A company with several sectors appears once, in the largest.',
-  },
-  largeApart: {
-    fr: 'Les grandes entreprises sont comptées à part, dans « Qui les entoure ».',
-    en: 'Large companies are counted separately, under “Around them”.',
   },
   unknownLayer: {
     fr: 'La famille technologique des « Autres entreprises » n’est pas connue.',

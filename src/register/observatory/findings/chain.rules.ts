@@ -4,6 +4,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import { companyKinds } from '#register/actors/figures/data/fact.rules.ts';
 import { addressOf } from '#register/actors/model/filters.rules.ts';
 import { localActors } from '#register/actors/model/local-filter.rules.ts';
+import { isSupport } from '../charts/landscape.rules.ts';
 import { type Counted, directoryNote, numberText } from './directory.rules.ts';
 import { type Finding, inBoth, type PictureItem } from './model/finding.rules.ts';
 
@@ -33,8 +34,10 @@ export const stepKinds = { research: ['academic'], support: ['accelerator', 'clu
 
 function pathOf(step: Step): string {
   const isOfCompanies = step !== 'research' && step !== 'support';
-  const kind = isOfCompanies ? companyKinds : stepKinds[step];
   const layer = isOfCompanies && step !== 'companies' ? [step] : [];
+  const kind = isOfCompanies
+    ? companyKinds.filter((one) => layer.length === 0 || !isSupport(one))
+    : stepKinds[step];
   return addressOf('/acteurs', { filters: { ...localActors, kind, layer } });
 }
 
@@ -93,8 +96,8 @@ export function chainFinding(counts: ChainCounts, counted: Counted): Finding[] {
       },
       claim: `${claimed} ${shown}`,
       caption: {
-        fr: 'Organisations en activité, selon leur place dans la chaîne, grandes entreprises comprises',
-        en: 'Active organisations, by their place in the chain, large companies included',
+        fr: 'Organisations en activité, selon leur place dans la chaîne',
+        en: 'Active organisations, by their place in the chain',
       },
       picture: { kind: 'steps', items },
       caveat:
@@ -105,8 +108,8 @@ export function chainFinding(counts: ChainCounts, counted: Counted): Finding[] {
             }
           : null,
       note: directoryNote(counted, {
-        fr: 'Chaque entreprise compte dans une seule couche, saisie par l’équipe ou déduite de ses mots-clés.',
-        en: 'Each company counts in one layer, which the team entered or which was inferred from its tags.',
+        fr: 'Chaque entreprise compte dans une seule couche, saisie par l’équipe ou déduite de ses mots-clés. Les grandes entreprises ne sont dans aucune, comme dans le paysage.',
+        en: 'Each company counts in one layer, which the team entered or which was inferred from its tags. Large companies are in none, as in the landscape.',
       }),
       isPublishable: true,
       strength: 10 + 10 * claimed.length + (counts.research > 0 ? 10 : 0),

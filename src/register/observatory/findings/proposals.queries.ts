@@ -18,6 +18,7 @@ import { isActiveOn, isBasedHere } from '#register/actors/figures/measure.rules.
 import { perimeterName } from '#register/actors/figures/territory-totals.rules.ts';
 import { localRows } from '#register/actors/places/local-rows.queries.ts';
 import { benchmarkFindings } from '../benchmark/queries.ts';
+import { isSupport } from '../charts/landscape.rules.ts';
 import { readObservatory } from '../dashboards/observatory/queries.ts';
 import type { Observatory } from '../dashboards/observatory/rules.ts';
 import { type ChainCounts, chainFinding, stepKinds } from './chain.rules.ts';
@@ -49,7 +50,8 @@ export const directoryChain = keptByArguments(async (ctx: Reader, day: string): 
 
 async function chainCounts(ctx: Reader, measured: DirectoryMeasure): Promise<ChainCounts> {
   const { companies, day } = measured;
-  const layers = Map.groupBy(countedRows(measured, await listedRows(ctx)), (row) => row.layer);
+  const rows = countedRows(measured, await listedRows(ctx));
+  const layers = Map.groupBy(rows, (row) => (isSupport(row.kind) ? null : row.layer));
   const others = (await localRows(ctx)).filter((row) =>
     isActiveOn({ foundedOn: row.activeFrom, closedOn: row.activeUntil }, day),
   );

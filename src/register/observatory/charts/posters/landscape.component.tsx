@@ -10,7 +10,7 @@ import { latestOf } from '#register/actors/figures/data/summary.rules.ts';
 import { type ActorFilters, addressOf } from '#register/actors/model/filters.rules.ts';
 import type { Sketch } from '../drawing.component.tsx';
 import type { Landscape, LandscapeEntry } from '../landscape.queries.ts';
-import { type Band, groupNames, hasLargeApart } from '../landscape.rules.ts';
+import { type Band, groupNames } from '../landscape.rules.ts';
 import { landscapeWords } from '../messages.ts';
 import { fittedName } from '../placement.rules.ts';
 import type { NamedPicture } from './canvas.component.tsx';
@@ -98,9 +98,10 @@ export function landscapeFacts(landscape: Landscape, size: CanvasSize, lang: Lan
   const cut =
     named < landscape.total && w.cut(formatNumber(named, lang), formatNumber(landscape.total, lang));
   const hasOthers = landscape.bands.some(({ label }) => label.fr === groupNames.noLayer.fr);
-  const apart = hasLargeApart(landscape.bands) && w.largeApart;
+  const rows = landscape.bands.flatMap(({ boxes }) => boxes.flatMap((box) => box.rows));
+  const closed = rows.some(({ isClosed }) => isClosed) && w.withClosed;
   return [
-    [landscape.large && `${w[landscape.large]}.`, apart, cut, w.once, hasOthers && w.unknownLayer]
+    [landscape.large && `${w[landscape.large]}.`, closed, cut, w.once, hasOthers && w.unknownLayer]
       .filter(Boolean)
       .join(' '),
   ];
