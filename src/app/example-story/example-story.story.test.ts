@@ -226,12 +226,17 @@ story('the story starts in the table, and one button leads from each result to t
   const kept = await keepFinding(who, await press(who, table));
   const site = assertShows(await press(who, kept), 'finding', '/territoire');
   assert.equal(textsOf(site, '.finding-cards .finding').length, 3);
-  const question = await press(who, assertShows(await press(who, site), 'finding', '/acteurs/paysage'));
+  const landscape = assertShows(await press(who, site), 'finding', '/acteurs/paysage');
+  // No software company has closed, and six are large.
+  const software = /\d+/.exec(landscape.root.querySelector('a[href$="layer=software"]')?.text ?? '')?.[0];
+  site.shows(`${software} font du logiciel`);
+  const question = await press(who, landscape);
   await submit(who, question, 'text', { text: 'Camille Roux' });
   // After an automatic save, the button has nothing left to write.
   const answered = await submit(who, await who.get(question.path), 'text');
   const dossier = assertShows(await press(who, answered), 'dossier', `${applicationPath}/dossier/lecture`);
   assert.ok(dossier.root.querySelector('.story-bar a[href$="/dossier.pdf"]'));
+  dossier.shows('2e rang');
   const supporters = assertShows(await press(who, dossier), 'support', applicationPath).shows('Nivosphère');
   const talk = assertShows(
     await press(who, supporters),

@@ -128,8 +128,8 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
       open: 'landscape',
       label: { fr: 'Voir le paysage', en: 'See the landscape' },
       text: {
-        fr: 'Voici cette chaîne, entreprise par entreprise. Les grandes entreprises y sont comptées à part. Vos champions, ceux qui la mènent, sont encadrés.',
-        en: 'This is that chain, company by company, with large companies counted separately. Your champions, the leading ones, have a frame.',
+        fr: 'Voici cette chaîne, entreprise par entreprise, avec celles qui ont fermé. Vos champions, ceux qui la mènent, sont encadrés.',
+        en: 'This is that chain, company by company, including those that have closed. Your champions, the leading ones, have a frame.',
       },
     },
   },
@@ -150,8 +150,8 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
     },
     see: { fr: 'Lire le dossier', en: 'Read the application' },
     outcome: () => ({
-      fr: 'Voici la première page de votre dossier : le projet, vos champions et les trois premiers constats de la liste. Les suivants, comme le vôtre, vont sur le site et dans la présentation.',
-      en: 'This is your application’s first page: the project, your champions and the first three findings on the list. Later ones, such as yours, go on the site and into the talk.',
+      fr: 'Voici la première page de votre dossier : le projet, trois constats et vos champions.',
+      en: 'This is your application’s first page: the project, three findings and your champions.',
     }),
   },
   support: {

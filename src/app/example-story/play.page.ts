@@ -22,11 +22,11 @@ import {
   teamPaths,
 } from './rules.ts';
 import { storyPage } from './steps.page.tsx';
-import { beginStory, requestLetter, signAsSupporter, translateAnswers } from './team.example.ts';
+import { beginStory, prepareDossier, requestLetter, signAsSupporter } from './team.example.ts';
 
 const preparations: Readonly<Record<ActionKey, Preparation | null>> = {
   finding: null,
-  dossier: translateAnswers,
+  dossier: prepareDossier,
   support: requestLetter,
   vote: openVote,
   filing: finishVote,

@@ -1,5 +1,6 @@
 // What the territory's team prepares: its findings, its answers, a request for a letter, and what follows the label.
 import { commitmentsOf } from '#evidence/public.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { findCandidature } from '#label/candidatures/queries.ts';
@@ -14,7 +15,8 @@ import { readModel } from '#label/letters/model/queries.ts';
 import { teamLetters } from '#label/letters/requests/queries.ts';
 import { signLetter } from '#label/letters/signing.actions.ts';
 import { findScopeBySlug } from '#people/public.ts';
-import { removeFinding } from '#register/observatory/findings/actions.ts';
+import { moveFinding, removeFinding } from '#register/observatory/findings/actions.ts';
+import { keptFindings } from '#register/public.ts';
 import { leaderTitle } from './messages.ts';
 import { accepted, actingAs, freshKey, required } from './players.example.ts';
 import { isStoryBegun } from './progress.queries.ts';
@@ -31,13 +33,27 @@ import {
 /** Makes room on the territory's page for the finding that the visitor keeps. */
 export async function beginStory(visit: Visit): Promise<void> {
   if (await isStoryBegun(visit.ctx)) return;
+  await accepted(removeFinding(await inTerritory(visit), weakestFinding, freshKey(visit)));
+}
+
+async function inTerritory(visit: Visit): Promise<Ctx> {
   const { ctx } = await actingAs(visit, 'territory-lead');
-  const territory = required(await findScopeBySlug(ctx, 'territory', 'digital-grenoble'), 'NOT_FOUND');
-  await accepted(removeFinding({ ...ctx, territory }, weakestFinding, freshKey(visit)));
+  return {
+    ...ctx,
+    territory: required(await findScopeBySlug(ctx, 'territory', 'digital-grenoble'), 'NOT_FOUND'),
+  };
+}
+
+/** The first page takes three findings, so the visitor's goes before the chain. */
+export async function prepareDossier(visit: Visit): Promise<null> {
+  const ctx = await inTerritory(visit);
+  const [third, own] = (await keptFindings(ctx)).slice(2);
+  if (own && third?.key === 'chain') await accepted(moveFinding(ctx, own.key, third.key, freshKey(visit)));
+  return translateAnswers(visit);
 }
 
 /** Writes in the visitor's language each answer that is still the example's. */
-export async function translateAnswers(visit: Visit): Promise<null> {
+async function translateAnswers(visit: Visit): Promise<null> {
   const { ctx, viewer } = await actingAs(visit, 'territory-lead');
   const { answers } = await readDossierContent();
   for (const [question, said] of Object.entries(answers)) {
