@@ -25,7 +25,7 @@ const quantity =
 const dependent =
   /^(?:Ils?|Elles?|Ce(?:la|ci|t|tte|s)?|Cel(?:ui|les?)|Ceux|Chacune?|Leurs?|Si)[ -]|ci-(?:dess[ou]+s|après|contre)|plus (?:loin|haut|bas)/;
 
-type Words = Pick<Slide, 'title' | 'source'>;
+type Words = Pick<Slide, 'title' | 'source' | 'remark'>;
 
 /** An answer's first sentence is the claim. Under it comes its table, its headings or some of its sentences. None is cut. */
 export function excerptProposals(answers: readonly AnswerOnSubjects[]): Proposal[] {
@@ -66,7 +66,9 @@ function tableSlide(words: Words, parts: readonly RichPart[]): Slide | null {
     const named = cells.map((text, at) => (/\d/.test(text) ? `${heads[at + 1]}\u00a0: ${text}` : text));
     return { label, note: named.filter(Boolean).join(' · '), names: [] };
   });
-  return bandsSlide(words, items);
+  // The first heading often holds the unit of bare numbers.
+  const hasBareNumber = rows.flat().some((text) => /^[\d\s,.]+$/.test(text));
+  return bandsSlide({ ...words, ...(hasBareNumber && { remark: heads[0] }) }, items);
 }
 
 /** Each heading, with the sentence that follows it. */

@@ -98,6 +98,7 @@ story('an answer’s table or headings make its slide, and the team can replace 
   );
   assert.match(people, /Roux\nPréside · Voix\s: 2\nBlanc/);
   assert.doesNotMatch(people, /ci-dessous/);
+  assert.match(people, /\nNom\n/);
   const sums = await slides(
     '| Qui | Part |\n|--|--|\n| Zville | 731 € |\n| Zrégion | 69 € |\n| Total | 800 € |',
   );

@@ -106,7 +106,9 @@ export async function readLeaders(reader: Ctx): Promise<Leaders> {
     title: titleOf(landscape, hasLayers),
     note: { definition: blockWords.organisationsDefinition, perimeter, source: blockWords.directory, day },
     hasLayers,
-    remark: hasLayers ? '' : landscapeWords.once.fr,
+    remark: [landscape.hasClosed && landscapeWords.withClosed.fr, !hasLayers && landscapeWords.once.fr]
+      .filter(Boolean)
+      .join(' '),
     rows: rowsOf(landscape, hasLayers).map((row) => {
       const held = new Set(row.names.map(({ slug }) => slug));
       return { ...row, names: ranked.filter(({ slug }) => held.has(slug)).slice(0, namesInRow) };

@@ -25,6 +25,7 @@ export interface LandscapeEntry extends ActorName {
 
 export interface Landscape {
   readonly total: number;
+  readonly hasClosed: boolean;
   /** A box keeps only the rows that a drawing could name. */
   readonly bands: readonly Band<LandscapeEntry>[];
   /** Who is drawn larger. Until a territory has champions, it is the companies that raised the most. */
@@ -93,6 +94,7 @@ const keptLandscape = keptByArguments(
     const hasLarge = bands.some((band) => band.boxes.some((box) => box.rows[0]?.isLarge));
     return {
       total: rows.length,
+      hasClosed: rows.some((row) => isClosedOn(row.activeUntil, day)),
       bands,
       large: hasLarge ? (champions.length > 0 ? 'champions' : 'funded') : null,
     };

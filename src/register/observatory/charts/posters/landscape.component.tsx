@@ -98,8 +98,7 @@ export function landscapeFacts(landscape: Landscape, size: CanvasSize, lang: Lan
   const cut =
     named < landscape.total && w.cut(formatNumber(named, lang), formatNumber(landscape.total, lang));
   const hasOthers = landscape.bands.some(({ label }) => label.fr === groupNames.noLayer.fr);
-  const rows = landscape.bands.flatMap(({ boxes }) => boxes.flatMap((box) => box.rows));
-  const closed = rows.some(({ isClosed }) => isClosed) && w.withClosed;
+  const closed = landscape.hasClosed && w.withClosed;
   return [
     [landscape.large && `${w[landscape.large]}.`, closed, cut, w.once, hasOthers && w.unknownLayer]
       .filter(Boolean)
