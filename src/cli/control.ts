@@ -4,10 +4,17 @@
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { createServer, get, type IncomingMessage, type ServerResponse } from 'node:http';
+import {
+  createServer,
+  get,
+  request as httpRequest,
+  type IncomingMessage,
+  type ServerResponse,
+} from 'node:http';
 import { type AddressInfo, isIPv6 } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { newSecret, sha256 } from '#kit/base/ids.ts';
 import type { ConnectionSource } from '#kit/db/connection.ts';
@@ -93,6 +100,16 @@ export async function askServer<Answer>(
   if (response.status === insufficientStorage) throw new DiskFull(null, new Error(await response.text()));
   if (!response.ok) throw new Error(`${response.status} ${await response.text()}`);
   return (await response.json()) as Answer;
+}
+
+/** Asks the site of the server that holds this folder. `fetch` would refuse some ports, such as 6000 and 10080. */
+export async function askSite(folder: string, path: string, init?: RequestInit): Promise<Response> {
+  const { url } = JSON.parse(await readFile(fileIn(folder), 'utf8')) as ControlFile;
+  const sent = new Request(new URL(path, url), init);
+  const options = { method: sent.method, headers: Object.fromEntries(sent.headers) };
+  const asking = httpRequest(sent.url, options).end(await sent.bytes());
+  const [answer] = (await once(asking, 'response')) as [IncomingMessage];
+  return new Response(Readable.toWeb(answer) as ReadableStream, { status: answer.statusCode ?? 500 });
 }
 
 /** Copies the database and answers the copy's name. The copy is removed when the caller hangs up, however it ends. */

@@ -10,6 +10,7 @@ import { FolderInUse } from '#kit/db/folder-lock.ts';
 import { gatherAssets } from '#kit/http/assets.ts';
 import type { OpenDataset, ScopedFile } from '#opendata/public.ts';
 import { fileStoreOf } from '../adapters.ts';
+import { askSite } from '../control.ts';
 import type { ExitCode, Io } from '../io.ts';
 import { commandWords } from '../messages.ts';
 import { openExistingHome } from '../open-home.ts';
@@ -97,9 +98,6 @@ export async function reader(settings: Settings): Promise<Reader> {
     return { get: (address) => app(new Request(new URL(address, parts.publicUrl))), close: home.close };
   } catch (error) {
     if (!(error instanceof FolderInUse)) throw error;
-    const control = JSON.parse(await readFile(join(settings.dataFolder, 'control.json'), 'utf8')) as {
-      url: string;
-    };
-    return { get: (address) => fetch(new URL(address, control.url)), close: async () => {} };
+    return { get: (address) => askSite(settings.dataFolder, address), close: async () => {} };
   }
 }

@@ -1,5 +1,4 @@
-import { createReadStream } from 'node:fs';
-import { readFile } from 'node:fs/promises';
+import { createReadStream, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Settings } from '#app/settings.ts';
 import { verifyCheckpoint } from '#journal/checkpoints/checkpoint.queries.ts';
@@ -13,6 +12,7 @@ import { sayCheckpointVerdict } from '#journal/checkpoints/verdict.messages.ts';
 import { readOnly } from '#kit/db/database.ts';
 import { FolderInUse } from '#kit/db/folder-lock.ts';
 import { keyFileOf } from '../adapters.ts';
+import { askSite } from '../control.ts';
 import { type ExitCode, fail, type Io } from '../io.ts';
 import { openExistingHome } from '../open-home.ts';
 import { verifyCommand } from './verify.ts';
@@ -69,13 +69,12 @@ async function ask(settings: Settings, saved: Uint8Array): Promise<CheckpointVer
     const ctx = { db: readOnly(home.database), keyFile: keyFileOf(settings) };
     return await verifyCheckpoint(ctx, saved).finally(home.close);
   } catch (error) {
-    if (!(error instanceof FolderInUse)) throw error;
-    const control = await readFile(join(settings.dataFolder, 'control.json'), 'utf8').catch(() => null);
-    if (control === null) throw error;
+    if (!(error instanceof FolderInUse) || !existsSync(join(settings.dataFolder, 'control.json')))
+      throw error;
     const body = new FormData();
     body.set('file', new Blob([new Uint8Array(saved)]), 'checkpoint.txt');
-    const { url } = JSON.parse(control) as { url: string };
-    const response = await fetch(`${url}/journal/point-de-controle?format=json`, { method: 'POST', body });
+    const path = '/journal/point-de-controle?format=json';
+    const response = await askSite(settings.dataFolder, path, { method: 'POST', body });
     if (!response.ok && response.status !== 422) throw new Error(`HTTP ${response.status}`);
     return (await response.json()) as CheckpointVerdict;
   }

@@ -35,8 +35,6 @@ test('on the server, only commands that ask their own instance use the global `f
     .filter(({ path, text }) => !/(island|reload-worker)\.ts$/.test(path) && /(?<![.\w])fetch\(/.test(text))
     .map(({ path }) => path);
   assert.deepEqual(callers.sort(), [
-    'cli/commands/export-open-data.ts',
-    'cli/commands/verify-checkpoint.ts',
     'cli/control.ts',
     // Its `fetch` is an argument.
     'sirene/online/recherche-entreprises.gateway.ts',
