@@ -291,7 +291,11 @@ function cents({ amountCents }: DepositCommitment): bigint | null {
   return amountCents === null ? null : BigInt(amountCents);
 }
 
-export function commitmentTable(commitments: readonly DepositCommitment[], lang: Lang): PdfBlock {
+export function commitmentTable(
+  commitments: readonly DepositCommitment[],
+  lang: Lang,
+  isEarlier = false,
+): PdfBlock {
   const w = inLang(downloadWords, lang);
   const rows = commitments.map((one) => [
     (one.wording[lang] ?? one.wording.fr) +
@@ -303,13 +307,16 @@ export function commitmentTable(commitments: readonly DepositCommitment[], lang:
   ]);
   return {
     kind: 'table',
-    caption: w.commitmentsCaption,
+    caption: isEarlier ? w.earlierCommitmentsCaption : w.commitmentsCaption,
     head: [w.commitment, w.owner, w.amount, w.due],
     rows,
   };
 }
 
-function commitmentBlocks({ content: { commitments }, deposit }: PrintedDossier, lang: Lang): PdfBlock[] {
+function commitmentBlocks(
+  { content: { commitments, overview }, deposit }: PrintedDossier,
+  lang: Lang,
+): PdfBlock[] {
   if (commitments.length === 0) return [];
   const w = inLang(downloadWords, lang);
   const cash = commitments.filter((one) => one.kind === 'cash');
@@ -327,7 +334,7 @@ function commitmentBlocks({ content: { commitments }, deposit }: PrintedDossier,
   });
   const isWorthAChart = bars.filter((one) => one.value !== null).length > 1;
   return [
-    commitmentTable(commitments, lang),
+    commitmentTable(commitments, lang, deposit !== null && !overview),
     ...(isWorthAChart ? [{ kind: 'chart', caption: w.cashByPartner, bars } as const] : []),
   ];
 }

@@ -58,7 +58,10 @@ export const downloadWords = {
   },
   unconfirmed: { fr: 'Chiffre non établi.', en: 'Figure not established.' },
   commitments: { fr: 'Engagements', en: 'Commitments' },
-  commitmentsCaption: {
+  /** Some may still await a council's vote. */
+  commitmentsCaption: { fr: 'Engagements de cette candidature', en: 'This application’s commitments' },
+  /** Of a version filed without a first page. */
+  earlierCommitmentsCaption: {
     fr: 'Engagements pris pour cette candidature',
     en: 'Commitments made for this application',
   },
