@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
 import { embedded, filesOf, type Kind, kinds, nodeAlone, root, stories, writeLeaks } from './kinds.ts';
-import { embeddedStories, isListed, quickStories, slowFiles } from './lists.ts';
+import { embeddedStories, isListed, longRules, quickStories, slowFiles } from './lists.ts';
 import { usesProgramOrFont } from './node-alone.ts';
 
 /** `npm test`, `npm run test:rest` or `npm run test:all`. */
@@ -57,5 +57,6 @@ function isInSuite({ kind, file }: Selected): boolean {
 }
 
 function isQuick({ kind, file }: Selected): boolean {
-  return kind === embedded ? quickStories.includes(file) : quickKinds.includes(kind.name);
+  if (kind === embedded) return quickStories.includes(file);
+  return quickKinds.includes(kind.name) && !isListed(longRules, file);
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { seedsToPlay } from '../harness/seeds.ts';
 import { filesOf, root, stories } from '../kinds.ts';
-import { embeddedStories, isListed, quickStories, slowFiles } from '../lists.ts';
+import { embeddedStories, isListed, longRules, quickStories, slowFiles } from '../lists.ts';
 import { select } from '../selection.ts';
 
 const runsOf = (part, names = [], cwd = root) =>
@@ -41,14 +41,14 @@ test('npm test, the rest and the slow files are together the whole suite, with n
   assert.deepEqual([...runsOf('quick'), ...runsOf('rest'), ...slow].sort(), runsOf('all').sort());
 });
 
-test('npm test runs the checks, every rule, stories of every module and one browser journey, without a server', () => {
+test('npm test runs checks, rules, stories of every module and one browser journey, without a server', () => {
   assert.deepEqual(kindsOf('quick'), ['checks', 'embedded', 'first-journey', 'rules', 'house']);
   const modulesOf = (files) => new Set(files.flatMap((file) => /^src\/\w+/.exec(file) ?? []));
   assert.deepEqual(modulesOf(quickStories), modulesOf(filesOf(stories)));
 });
 
 test('each line of a list names a file', () => {
-  for (const start of [...quickStories, ...embeddedStories, ...slowFiles])
+  for (const start of [...quickStories, ...longRules, ...embeddedStories, ...slowFiles])
     assert.ok(
       everyFile.some((file) => file.startsWith(start)),
       start,
