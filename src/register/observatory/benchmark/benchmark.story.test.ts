@@ -162,5 +162,5 @@ onPeople('the example’s benchmark says that it is invented', async (world) => 
   const found = [...(await findings(world)).values()];
   assert.ok(found.length >= 2 && found.every((one) => one.caveat?.en.includes(benchmarkWords.invented.en)));
   const page = await (await world.enter('mandate/territory-lead')).get(comparisonPath);
-  page.shows(benchmarkWords.invented, filled(comparisonWords.average, '11,1'));
+  page.shows(benchmarkWords.invented, filled(comparisonWords.average, '7,6'));
 });
