@@ -127,7 +127,8 @@ export const moves: Record<string, Move> = {
       tick(account);
       const selection = `/territoire/acteurs/selection/adhesion?selection=tout&q=${account.name}`;
       if (pick('table', 'profile') === 'table') return saveForm(team, selection, { action: 'markPaid' });
-      return team.send((await team.get(`/acteurs/${account.slug}`)).form(panelWords.markPaid));
+      const profile = await team.get(`/acteurs/${account.slug}`);
+      return team.send(profile.form(`${panelWords.markPaid.fr}, Cotisation 2026`));
     },
   },
   'raise the dues': {

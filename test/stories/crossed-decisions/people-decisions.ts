@@ -170,12 +170,13 @@ export const decisions: Record<string, Move<Undo | null>> = {
   },
   'the company leaves': {
     routes: [],
-    isOffered: hasContact,
+    // The inbox refuses the request until the merges are undone.
+    isOffered: (life) => hasContact(life) && life.merges === 0,
     async play(life) {
       const visitor = life.world.visitor();
       const page = await openLink(visitor, life.shown.slug, life.contact.email);
       await visitor.submit(page, 'Demander le retrait de l’annuaire', { Pourquoi: 'Nous déménageons.' });
-      await acceptCorrection(life.team);
+      (await acceptCorrection(life.team)).withStatus(200);
       life.isArchived = true;
       return null;
     },
@@ -192,9 +193,11 @@ export const decisions: Record<string, Move<Undo | null>> = {
       const [kept, absorbed] = life.pick('kept', 'absorbed') === 'kept' ? [company, twin] : [twin, company];
       (await mergeProfiles(team, [company.slug, twin.slug], kept.name)).withStatus(200);
       life.shown = kept;
+      life.merges += 1;
       return async () => {
         (await separateProfile(life.team, absorbed.slug)).withStatus(200);
         life.shown = company;
+        life.merges -= 1;
       };
     },
   },

@@ -53,6 +53,8 @@ export interface Life {
   readonly company: Profile;
   shown: Profile;
   isArchived: boolean;
+  /** How many of its merges stand. */
+  merges: number;
   readonly contactId: string;
   /** Whom the main contact's row describes. Every decision is about them. */
   contact: Person;
@@ -141,6 +143,7 @@ export async function startLife(world: World, pick: Life['pick']): Promise<Life>
     ...{ world, team, api, dossier, lettersPath, company, contactId, contact, director, pick },
     shown: company,
     isArchived: false,
+    merges: 0,
     people: [contact, colleague, namesake, director],
     request: null,
     letters: [{ mark: 'namesake', signatory: namesake, hasAddress, isErased: false }],
