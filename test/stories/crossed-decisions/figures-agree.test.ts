@@ -66,7 +66,7 @@ for (const firstSeed of seedsToPlay(1))
         const [name, move] = count === 0 && seed <= 2 ? first : draw(...offered);
         history.push(name);
         waitAMinute(world);
-        await move.play(life);
+        await move.play(life).catch((error: Error) => assert.fail([...history, error.stack].join('\n')));
         await assertAgreement(life, history.join('\n'));
       }
     });

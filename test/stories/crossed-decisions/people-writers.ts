@@ -58,7 +58,9 @@ export const writers: Record<string, Move> = {
       await askFromTable(world, life.team, life.shown.id);
       const [asked, ...others] = await newlyMailed(life);
       const isFree = request === null || (request.answer === null && !request.asked.isContact);
-      if (isFree !== Boolean(asked) || others.length > 0)
+      // Mail goes to the main contact alone, so nobody is asked once they refuse it.
+      const isBarred = !asked && life.contact.isContact && life.contact.refusesMail;
+      if ((isFree !== Boolean(asked) && !isBarred) || others.length > 0)
         problems.push(isFree ? 'nobody can be asked' : 'it is asked twice');
       if (!asked) return;
       if (!mayBeMailed(life, asked)) problems.push(`${asked.name} is asked`);
