@@ -156,7 +156,6 @@ CREATE TABLE register.actor_figure (
   mandate_id uuid,
   entered_at timestamptz NOT NULL,
   PRIMARY KEY (id),
-  CONSTRAINT figure_replaced_once UNIQUE (replaces),
   CONSTRAINT figure_same_thing UNIQUE (id, actor_id, indicator_id, period),
   CONSTRAINT figure_replaces_same FOREIGN KEY (replaces, actor_id, indicator_id, period) REFERENCES register.actor_figure(id, actor_id, indicator_id, period),
   CHECK (mark IN ('S', 'P', 'I', '?')),
@@ -178,7 +177,9 @@ CREATE TABLE register.actor_figure (
 CREATE INDEX actor_figure_actor ON register.actor_figure (actor_id);
 CREATE INDEX actor_figure_import ON register.actor_figure (import_id);
 CREATE INDEX actor_figure_indicator ON register.actor_figure (indicator_id, period);
+CREATE INDEX actor_figure_replaces ON register.actor_figure (replaces) WHERE replaces IS NOT NULL;
 CREATE TRIGGER actor_figure_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON register.actor_figure FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
+CREATE TRIGGER figure_replaced_once AFTER INSERT ON register.actor_figure FOR EACH ROW WHEN (new.replaces IS NOT NULL) EXECUTE FUNCTION register.check_figure_replaced_once();
 
 CREATE TABLE register.actor_site (
   id uuid NOT NULL,
@@ -2802,6 +2803,21 @@ begin
   )
   update register.actor set survivor_id = v_merge.absorbed_id where id in (select id from below);
   perform register.move_links();
+  return null;
+end $function$;
+
+CREATE OR REPLACE FUNCTION register.check_figure_replaced_once()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+begin
+  perform from register.actor_figure where id = new.replaces for no key update;
+  if exists (
+    select from register.actor_figure as other where other.replaces = new.replaces and other.id <> new.id
+      and not exists (select from register.figure_withdrawal where figure_id = other.id)
+  ) then
+    raise unique_violation using constraint = 'figure_replaced_once', message = 'the figure has a correction already';
+  end if;
   return null;
 end $function$;
 

@@ -14,13 +14,11 @@ interface StoredFigure {
   readonly indicator: string;
   readonly period: string;
   readonly number: string | null;
-  /** It had a correction, withdrawn since. A figure is replaced only once. */
-  readonly wasReplaced: boolean;
 }
 
 async function storedFigure({ db }: Ctx, id: string): Promise<StoredFigure | undefined> {
   const { rows } = await sql<StoredFigure>`
-    select i.code as indicator, f.period, f.number::text, exists (select from register.actor_figure where replaces = f.id) as "wasReplaced"
+    select i.code as indicator, f.period, f.number::text
     from register.own_figure as f join register.indicator as i on i.id = f.indicator_id where f.id = ${id}::uuid`.execute(
     db,
   );
@@ -28,11 +26,8 @@ async function storedFigure({ db }: Ctx, id: string): Promise<StoredFigure | und
 }
 
 /** Null if the fact cannot replace the figure under its indicator: it is of another year or in another currency. */
-function asFigure(
-  fact: FactContent,
-  { indicator, period, number, wasReplaced }: StoredFigure,
-): GivenFigure | null {
-  if (wasReplaced || fact.date !== period.slice(0, 4) || (fact.currency ?? 'EUR') !== 'EUR') return null;
+function asFigure(fact: FactContent, { indicator, period, number }: StoredFigure): GivenFigure | null {
+  if (fact.date !== period.slice(0, 4) || (fact.currency ?? 'EUR') !== 'EUR') return null;
   // A fact rounds a headcount, which keeps its decimals unless it is changed.
   const people = Math.round(Number(number)) === fact.number ? String(number) : String(fact.number);
   const value = fact.cents === null ? people : decimalEuros(fact.cents);

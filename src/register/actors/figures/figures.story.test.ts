@@ -106,6 +106,8 @@ story('a correction replaces, a withdrawal takes off, and the history keeps both
   const gone = await lead.submit(corrected, 'Retirer, 2013');
   assert.match(gone.text, /Effectif 2013 4 /, 'what was corrected stands again');
   assert.match(gone.text, /40 emplois, Éditeur \(fictif\), retiré le/);
+  const anew = await lead.submit(await lead.get(correct), 'Enregistrer ce chiffre', { 'Un nombre': '42' });
+  assert.match(anew.withStatus(200).text, /Effectif 2013 42 /, 'and it can be corrected again');
   await assert.rejects(sql`delete from register.actor_figure`.execute(world.parts.database), /ONLY_ADDED/);
 });
 

@@ -98,7 +98,10 @@ export async function earlierFigures(
     join register.indicator as i on i.id = f.indicator_id
     where f.import_id = any(${idArray(imports)})
       and not exists (select from register.figure_withdrawal where figure_id = f.id)
-      and not exists (select from register.actor_figure where replaces = f.id) order by f.rank`.execute(db);
+      and not exists (select from register.actor_figure as c where c.replaces = f.id
+        and not exists (select from register.figure_withdrawal where figure_id = c.id)) order by f.rank`.execute(
+    db,
+  );
   return rows;
 }
 
