@@ -18,12 +18,13 @@ export interface CommuneRow {
   /** Of a commune that merged, and of a district of Paris, Lyon or Marseille: the commune that holds it. */
   readonly chefLieu?: string;
   readonly commune?: string;
+  /** Those of the communes that merged into it. */
+  readonly anciensCodes?: readonly string[];
 }
 
 export interface OfficialEpci {
   readonly code: string;
   readonly nom: string;
-  readonly populationMunicipale: number;
   readonly membres: readonly { readonly code: string }[];
 }
 
@@ -40,6 +41,8 @@ interface CommuneTables extends NameTables {
   readonly postcodes: Codes;
   readonly shortNames: Codes;
   readonly epcis: Map<string, EpciRow>;
+  readonly epts: Map<string, EpciRow>;
+  readonly formerCodes: Map<string, string>;
   readonly communeEpcis: Map<string, string>;
 }
 
@@ -57,17 +60,30 @@ export function communeTables(): CommuneTables {
     });
     for (const postcode of row.codesPostaux ?? []) addOnce(postcodes, postcode, row.code);
   }
-  const epcis = new Map<string, EpciRow>();
-  for (const { code, nom, populationMunicipale, membres } of officialAreas<OfficialEpci>('epci'))
-    epcis.set(code, [nom, populationMunicipale, membres.map((one) => one.code).join(' ')]);
+  const formerCodes = new Map<string, string>();
+  for (const { code, anciensCodes = [] } of rows.filter(isCurrent))
+    for (const former of anciensCodes) if (!communes.has(former)) formerCodes.set(former, code);
   return {
     communes,
     postcodes,
-    epcis,
+    epcis: groupRows('epci', communes),
+    epts: groupRows('ept', communes),
+    formerCodes,
     communeEpcis: communeEpcis(),
     shortNames: shortNames(communes),
     ...nameTables(rows, communes),
   };
+}
+
+/** The lists of groups have populations of another census, so those of their communes are added up. */
+function groupRows(list: 'epci' | 'ept', communes: ReadonlyMap<string, Commune>): Map<string, EpciRow> {
+  const groups = new Map<string, EpciRow>();
+  for (const { code, nom, membres } of officialAreas<OfficialEpci>(list)) {
+    const codes = membres.map((one) => one.code);
+    const population = codes.reduce((sum, one) => sum + (communes.get(one)?.population ?? 0), 0);
+    groups.set(code, [nom, population, codes.join(' ')]);
+  }
+  return groups;
 }
 
 export function isCurrent(row: CommuneRow): boolean {

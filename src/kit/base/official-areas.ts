@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 
-export type AreaList = 'communes' | 'epci' | 'departements' | 'regions';
+export type AreaList = 'communes' | 'epci' | 'ept' | 'departements' | 'regions';
 
 /** Not `require`d, which would keep 12 MB of JSON parsed for good: callers keep the few fields that they use. */
 const parsed = new Map<AreaList, WeakRef<readonly unknown[]>>();

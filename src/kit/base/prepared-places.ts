@@ -19,6 +19,8 @@ export const partOfKey = {
   namedPlaces: firstTwo,
   shortNames: onePart,
   epcis: onePart,
+  epts: onePart,
+  formerCodes: departmentOf,
   towns: itself,
   townBounds: onePart,
   outlines: itself,

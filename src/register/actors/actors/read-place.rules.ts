@@ -241,11 +241,12 @@ function insteadOfVillage(town: NamedTown, address: Address, context: Context): 
 const usualLargestShare = 0.95;
 const largestMin = 5_000;
 
-function amongNamesakes({ name, communes: all }: NamedTown, context: Context): ReadPlace {
+function amongNamesakes({ name, communes: all, isDistrict }: NamedTown, context: Context): ReadPlace {
   const inArea = all.filter((one) => context.area.includes(one.department));
   const communes = inArea.length > 0 ? inArea : all;
   const [first] = communes;
   if (first === undefined) return nowhere;
+  if (isDistrict) return inCommune(first, 'COMMUNE_READ_AS');
   if (communes.length === 1) {
     const isRenamed = first.name !== name && !isWholeName(name, first);
     const isShortened = isRenamed && placeKey(first.name).includes(placeKey(name));

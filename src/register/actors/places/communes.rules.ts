@@ -8,8 +8,8 @@ export interface Commune {
   readonly population: number;
 }
 
-/** The year of the installed version of `@etalab/decoupage-administratif`, as its README gives it. */
-export const communesEdition = 2026;
+/** The census of the populations in the installed version of `@etalab/decoupage-administratif`, as its README's sources give it. */
+export const censusYear = 2023;
 
 /** A town of this size is known outside its department, and by the first words of its name. */
 export const largeTown = 10_000;

@@ -13,6 +13,8 @@ export type EpciRow = readonly [name: string, population: number, communes: stri
 
 /** As the package `@etalab/decoupage-administratif` gives them (INSEE, DGCL; Licence Ouverte). */
 const rows = new PreparedMap<EpciRow>('epcis');
+/** The « établissements publics territoriaux » into which Grand Paris is divided. */
+const eptRows = new PreparedMap<EpciRow>('epts');
 const communeEpcis = new PreparedMap<string>('communeEpcis');
 const found = new Map<string, Epci>();
 
@@ -26,9 +28,9 @@ export function epciOf(communeCode: string): Epci | null {
   return findEpci(communeEpcis.get(communeCode) ?? '');
 }
 
-/** By its SIREN. */
+/** By its SIREN. It may be a territory of Grand Paris. */
 export function findEpci(code: string): Epci | null {
-  const row = found.has(code) ? undefined : rows.get(code);
+  const row = found.has(code) ? undefined : (rows.get(code) ?? eptRows.get(code));
   if (row) found.set(code, { code, name: row[0], communes: row[2].split(' ') });
   return found.get(code) ?? null;
 }
@@ -36,6 +38,11 @@ export function findEpci(code: string): Epci | null {
 /** Every EPCI of France, without its communes. */
 export function everyEpci(): { code: string; name: string; population: number }[] {
   return [...rows.part('')].map(([code, [name, population]]) => ({ code, name, population }));
+}
+
+/** The territories of Grand Paris. Their communes' EPCI is Grand Paris itself. */
+export function everyEpt(): { code: string; name: string }[] {
+  return [...eptRows.part('')].map(([code, [name]]) => ({ code, name }));
 }
 
 /** The communes that a map of these ones shows: all those of their EPCIs, so that a filter never moves the frame. */

@@ -1,6 +1,7 @@
+import { PreparedMap } from '#kit/base/prepared-places.ts';
 import { communeKey, departmentNames, foldDistrict, frenchTerritories } from '#sirene/public.ts';
 import { frenchCommunes } from './communes.rules.ts';
-import { communeName, everyEpci, findEpci } from './epci.rules.ts';
+import { communeName, everyEpci, everyEpt, findEpci } from './epci.rules.ts';
 
 /** A place by its INSEE code: a department, a group of communes (EPCI) or a commune, with the communes it is made of. */
 export interface Place {
@@ -49,13 +50,15 @@ export interface NamedTerritory {
 
 /** A code always gives the same object. */
 const territories = new Map<string, NamedTerritory>();
+const formerCodes = new PreparedMap<string>('formerCodes');
 let groupsByKey: ReadonlyMap<string, readonly Named[]> | null = null;
 
 type Named = Pick<NamedTerritory, 'code' | 'name'>;
 
-/** The territory of a code, or null: a code that merged into another, or was never one, has none. */
+/** The territory of a code, or null. The code of a commune that merged gives the commune of today. */
 export function findTerritory(code: string): NamedTerritory | null {
-  return territoryOf(foldDistrict(code.toUpperCase()));
+  const own = foldDistrict(code.toUpperCase());
+  return territoryOf(own) ?? territoryOf(formerCodes.get(own) ?? '');
 }
 
 /** The territories that bear this name, accents and hyphens aside; several where a commune and its EPCI share one. */
@@ -71,7 +74,7 @@ export function everyTerritory(): NamedTerritory[] {
 }
 
 function everyGroup(): Named[] {
-  return [...everyEpci(), ...[...departmentNames()].map(([code, name]) => ({ code, name }))];
+  return [...everyEpci(), ...everyEpt(), ...[...departmentNames()].map(([code, name]) => ({ code, name }))];
 }
 
 function territoriesOf(named: readonly Named[]): NamedTerritory[] {

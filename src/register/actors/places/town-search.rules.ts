@@ -2,6 +2,7 @@
 import { communeKey, departmentOfPostcode } from '#sirene/public.ts';
 import { type Address, type AddressPart, endingsOf } from './address.rules.ts';
 import { departmentsNamed } from './areas.rules.ts';
+import { districtCommune } from './business-districts.rules.ts';
 import { type Commune, frenchCommunes, largeTown } from './communes.rules.ts';
 import { placeKey } from './place-key.rules.ts';
 
@@ -10,6 +11,8 @@ export interface NamedTown {
   readonly name: string;
   /** The most populous first. */
   readonly communes: readonly Commune[];
+  /** The address names a business district of that commune. */
+  readonly isDistrict?: boolean;
 }
 
 /** Many smaller communes share their name with a building, or with the person after whom a street is named. */
@@ -115,5 +118,9 @@ function endOfPart(parts: readonly AddressPart[], departments: readonly string[]
 /** The town that an address names. `area` holds the departments that the rest of the row gives, if any. */
 export function namedTown(address: Address, area: readonly string[]): NamedTown | undefined {
   const department = departmentOfPostcode(address.postcode);
-  return servedTown(address) ?? wholePart(address.parts, department === '' ? area : [department]);
+  const departments = department === '' ? area : [department];
+  const town = servedTown(address) ?? wholePart(address.parts, departments);
+  if (town) return town;
+  const commune = districtCommune(address, departments);
+  return commune && { name: commune.name, communes: [commune], isDistrict: true };
 }

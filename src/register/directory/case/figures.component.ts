@@ -10,7 +10,7 @@ import { type DirectoryMeasure, measureTerritory } from '#register/actors/figure
 import { territoryWords } from '#register/actors/figures/territory-definitions.rules.ts';
 import { perimeterName } from '#register/actors/figures/territory-totals.rules.ts';
 import { localActors } from '#register/actors/model/local-filter.rules.ts';
-import { communesEdition } from '#register/actors/places/communes.rules.ts';
+import { censusYear } from '#register/actors/places/communes.rules.ts';
 import { inhabitantsOf } from '#register/actors/places/in-perimeter.rules.ts';
 import { countedPerimeter } from '#register/actors/places/local-rows.queries.ts';
 import { type KeyTotal, keyTotals } from '#register/observatory/dashboards/key-totals.queries.ts';
@@ -72,7 +72,7 @@ export async function openingFigures(ctx: Ctx, lang: Lang): Promise<OpeningFigur
   const own = await caseFigures(ctx, lang);
   const w = inLang(caseWords, lang);
   const perimeter = await countedPerimeter(ctx);
-  const note = w.population(perimeterName(perimeter)[lang], communesEdition);
+  const note = w.population(perimeterName(perimeter)[lang], censusYear);
   const sizes = [
     [inhabitantsOf(perimeter.codes), w.inhabitants],
     [perimeter.communes.size, w.communes],

@@ -22,9 +22,9 @@ export const caseWords = {
   communes: { fr: 'communes', en: 'municipalities' },
   population: {
     fr: (places: string, year: number) =>
-      `Communes et population légale selon l’INSEE, édition ${year}. Périmètre\u00a0: ${places}.`,
+      `Communes et population municipale selon l’INSEE, recensement de ${year}. Périmètre\u00a0: ${places}.`,
     en: (places: string, year: number) =>
-      `Municipalities and legal population according to INSEE, ${year} edition. Area: ${places}.`,
+      `Municipalities and population according to INSEE, ${year} census. Area: ${places}.`,
   },
   standing: { fr: 'Où en sommes-nous ?', en: 'How are we doing?' },
   allFigures: { fr: 'Tous les chiffres', en: 'All the figures' },
