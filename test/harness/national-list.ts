@@ -47,11 +47,12 @@ export async function importPublicList(
   lead: Visitor,
   content: string,
   source: Readonly<Record<string, string>> = {},
+  answers: Readonly<Record<string, string>> = {},
 ): Promise<SeenPage> {
   let page = await beginImport(lead, content, { source });
   for (let turn = 0; page.path.includes('/colonnes'); turn += 1) {
     assert.ok(turn < 3, page.root.querySelector('main')?.text);
-    page = await checkColumns(lead, page);
+    page = await checkColumns(lead, page, answers);
   }
   const done = page.has('button', factImportWords.apply)
     ? await lead.send(page.form(factImportWords.apply), {})

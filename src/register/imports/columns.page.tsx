@@ -35,6 +35,7 @@ import { draftChoices, type EarlierChoices, earlierChoices, publishedTagColumns 
 import { type AskedReading, proposeChoices, repeatsCompanies } from './choices.rules.ts';
 import { askAboutDues } from './dues/questions.page.ts';
 import { firstFactsChoices } from './facts/first-choices.rules.ts';
+import { askSmallRounds } from './facts/small-rounds.rules.ts';
 import { townContext } from './facts/towns.queries.ts';
 import { previewFacts } from './facts.actions.ts';
 import { askAboutFacts } from './facts-questions.rules.ts';
@@ -133,6 +134,7 @@ async function reviewList(
   );
   if (!facts) {
     await askWhoCounts(review);
+    await askSmallRounds(review);
     askLinkTargets(review);
   }
   await askVisibility(review, citesPublicSource(one.source));

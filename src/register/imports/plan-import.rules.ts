@@ -239,7 +239,7 @@ function alertsOfName({ name, slug, siren, legalStanding, values }: ListRow): Ro
 }
 
 /** Undefined if nothing gives this row's kind. */
-function isCompanyRow(row: ReadRow, terms: ImportTerms): boolean | undefined {
+export function isCompanyRow(row: ReadRow, terms: ImportTerms): boolean | undefined {
   const kind = valuesOf(row, 'new', terms).find(({ field }) => field === 'kind');
   return kind ? companyKinds.some((one) => one === kind.content) : undefined;
 }

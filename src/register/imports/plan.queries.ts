@@ -73,6 +73,13 @@ async function termsOf(
   return { ownDomains, ownKinds };
 }
 
+export async function kindsOfWords(
+  ctx: TableReader,
+  columns: readonly MappedColumn[],
+): Promise<ReadonlyMap<string, string>> {
+  return (await termsOf(ctx, columns, (await fieldsAndSectors(ctx)).fields)).ownKinds;
+}
+
 /** What is known of a longer list's websites and addresses takes too much memory to be kept with its plan. */
 const keptListRowsMax = 10_000;
 

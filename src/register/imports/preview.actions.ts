@@ -2,6 +2,7 @@ import { runAction } from '#journal/action.ts';
 import { journalPosition } from '#journal/public.ts';
 import { orderedIds } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import type { LazySequence } from '#kit/base/sequence.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -11,6 +12,7 @@ import { found } from '#kit/http/stop.ts';
 import { askNotation } from '#kit/imports/doubts.ts';
 import type { Ask } from '#kit/imports/questions.ts';
 import type { Review } from '#kit/imports/review.ts';
+import type { ChosenRow } from '#kit/imports/rows.ts';
 import { type ChosenRows, cellWriter, rowFilter } from '#kit/imports/rows.ts';
 import { type Choices, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import { reportProgress } from '#kit/jobs/progress.ts';
@@ -28,13 +30,14 @@ import { keepBenchmark } from './benchmark/actions.ts';
 import { countList } from './benchmark/rules.ts';
 import { actorsTargetOf, rowsOfFile, storeChoices } from './choices.actions.ts';
 import { asText, withUnits } from './column-values.rules.ts';
+import { withoutSmallAmount } from './facts/small-rounds.rules.ts';
 import { listGain } from './headline/queries.ts';
 import { withGain } from './headline/rules.ts';
 import { withWhoCounts } from './kinds/questions.rules.ts';
 import { withLinkTargets } from './links/columns.rules.ts';
 import { chosenLocalRows } from './perimeter/questions.rules.ts';
 import { actorIds } from './place-plan.rules.ts';
-import { type ChosenColumns, type ImportPlan, planOfImport } from './plan.queries.ts';
+import { type ChosenColumns, type ImportPlan, kindsOfWords, planOfImport } from './plan.queries.ts';
 import { withListingHosts } from './proposals/listing-links.rules.ts';
 import { withUsualLanguage } from './proposals/summary-columns.rules.ts';
 import { findImport, holdImport, type ImportNow, type Judged } from './queries.ts';
@@ -70,6 +73,15 @@ interface ChosenList extends Pick<Review, 'target' | 'choices' | 'rows'> {
   readonly all?: ChosenRows;
 }
 
+function writtenRows(
+  rows: ChosenRows,
+  { target, choices }: Pick<Review, 'target' | 'choices'>,
+  columns: readonly MappedColumn[],
+): LazySequence<ChosenRow> {
+  const write = cellWriter(target, choices);
+  return rows.map((row) => asText(withoutSmallAmount(choices, write(row)), columns));
+}
+
 export async function planWithChoices(
   ctx: Ctx,
   draft: ImportNow,
@@ -77,7 +89,7 @@ export async function planWithChoices(
   advance: (count: number) => void,
 ): Promise<{ readonly plan: ImportPlan; readonly chosen: ChosenColumns }> {
   const columns = plannedColumns(target, choices, all);
-  const rows = kept.map(cellWriter(target, choices)).map((row) => asText(row, columns));
+  const rows = writtenRows(kept, { target, choices }, columns);
   const answer =
     choices.answers['kind'] === unknownSizeKind.code ? unknownSizeKind.parent : choices.answers['kind'];
   const defaultKind = codesOf(kinds).find((kind) => kind === answer) ?? null;
@@ -120,7 +132,12 @@ export async function judgeImport(
   const kept = choices.columns.some(({ keep }) => keep) ? await all.where(rowFilter(choices.columns)) : all;
   const { plan, chosen } = await planWithChoices(ctx, draft, { target, choices, rows: kept, all }, advance);
   const gain = await listGain(ctx, civilDay(ctx.now()), plan, chosen.columns);
-  const counts = await countList(all.map(cellWriter(target, choices)), chosen.columns, chosen.defaultKind);
+  const terms = { ...chosen, source: draft.source, ownKinds: await kindsOfWords(ctx, chosen.columns) };
+  const counts = await countList(
+    writtenRows(all, { target, choices }, chosen.columns),
+    terms,
+    civilDay(ctx.now()),
+  );
   const idOf = actorIds(orderedIds(ctx.now()));
   const event = { event: 'import.judged', subject: `register/import/${id}`, data: { ...plan.counts } };
   const done = await runAction<null, 'NO_LONGER_A_DRAFT'>(ctx, {

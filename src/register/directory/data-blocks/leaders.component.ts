@@ -12,14 +12,14 @@ import { measureTerritory } from '#register/actors/figures/measure.queries.ts';
 import { perimeterName } from '#register/actors/figures/territory-totals.rules.ts';
 import { localActors } from '#register/actors/model/local-filter.rules.ts';
 import { localRows } from '#register/actors/places/local-rows.queries.ts';
-import { sortableFigures } from '#register/actors/search/figure-filters.queries.ts';
 import {
+  bestFunded,
   championSlugs,
   type Landscape,
   leadingFirst,
   readLandscape,
 } from '#register/observatory/charts/landscape.queries.ts';
-import { type Group, groupNames, isSupport } from '#register/observatory/charts/landscape.rules.ts';
+import { type Group, groupNames } from '#register/observatory/charts/landscape.rules.ts';
 import { landscapeWords } from '#register/observatory/charts/messages.ts';
 import { bandColours, landscapeTitle } from '#register/observatory/charts/posters/landscape.component.tsx';
 import type { FindingNote } from '#register/observatory/findings/model/finding.rules.ts';
@@ -48,7 +48,8 @@ export interface Leaders {
   readonly companies: readonly string[];
 }
 
-const [namesInRow, sectorsMax, fundedMax] = [3, 4, 10];
+const namesInRow = 3;
+const sectorsMax = 4;
 
 function merged(label: Said, boxes: readonly Group<ActorName>[]): Row {
   return {
@@ -82,16 +83,13 @@ export async function readRanking(
   const ctx = publicReader(reader);
   const day = civilDay(ctx.now());
   const champions = await championSlugs(ctx);
-  const { raised } = await sortableFigures(ctx);
   const [selected, local] = [new Set(champions), new Set((await localRows(ctx)).map((row) => row.slug))];
   const rows = (await listedRows(ctx)).filter(
     ({ slug, activeUntil }) => (selected.has(slug) || local.has(slug)) && !isClosedOn(activeUntil, day),
   );
   const ranked = await leadingFirst(ctx, rows, champions, day);
   const companies =
-    selected.size > 0
-      ? ranked.filter((row) => selected.has(row.slug))
-      : ranked.filter((row) => !isSupport(row.kind) && raised.get(row.rank)).slice(0, fundedMax);
+    selected.size > 0 ? ranked.filter((row) => selected.has(row.slug)) : await bestFunded(ctx, ranked, day);
   const perimeter = perimeterName((await measureTerritory(ctx, day)).perimeter);
   return { ranked, perimeter, hasChampions: selected.size > 0, companies: companies.map((row) => row.slug) };
 }

@@ -37,6 +37,7 @@ export async function loadBenchmarkExample(ctx: Ctx): Promise<number> {
         { ...emptyTally(), companies: one.startups, tags: Object.fromEntries(one.tags.entries()) },
       ]),
     ),
+    spread: [],
     unplaced: emptyTally(),
     abroad: 0,
     invented: places.map(({ name, population }) => ({ name, population })),

@@ -8,8 +8,9 @@ import {
   storeBenchmark,
   storeCitedAmounts,
 } from '#register/observatory/benchmark/actions.ts';
-import type { ListCounts } from '#register/observatory/benchmark/counts.rules.ts';
-import { type CitedAmount, hasBenchmark } from '#register/observatory/benchmark/queries.ts';
+import type { CountedList } from '#register/observatory/benchmark/counts.rules.ts';
+import type { CitedAmount } from '#register/observatory/benchmark/hidden.queries.ts';
+import { hasBenchmark } from '#register/observatory/benchmark/queries.ts';
 import type { PlannedFact } from '../facts-plan.rules.ts';
 import type { ActorIds } from '../place-plan.rules.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
@@ -23,7 +24,7 @@ export async function keepBenchmark(
   tx: Tx,
   { id, territoryId, source }: ImportNow,
   { answers }: Choices,
-  counts: ListCounts | null,
+  counted: CountedList | null,
   isConfidential: boolean,
 ): Promise<void> {
   await removeBenchmark(tx, id);
@@ -34,7 +35,8 @@ export async function keepBenchmark(
     territoryId,
     source,
     isPublic,
-    counts,
+    counts: null,
+    ...counted,
     replaces: earlierVersions(answers) ?? [],
   });
 }

@@ -1,4 +1,4 @@
-// A round of a few thousand euros is most often a slip or a stand-in for an unknown amount, which is published only if the team confirms it.
+// Funds of a few thousand euros are most often a slip or a stand-in for an unknown amount. They count only if the team confirms them.
 import { withPauses } from '#kit/base/sequence.ts';
 import { tidyValue } from '#kit/base/text.ts';
 import { signedCentsOf } from '#kit/imports/amounts.ts';
@@ -7,7 +7,9 @@ import { type ChosenRow, cellWriter } from '#kit/imports/rows.ts';
 import type { Choices, ColumnChoice } from '#kit/imports/target.ts';
 import { chosenValue } from '#kit/imports/values.ts';
 import { smallestDeal } from '#register/actors/company-facts/read-fact.rules.ts';
-import { factsTarget, readTypeOrKind } from '../facts-target.rules.ts';
+import { raisedToDateCode } from '#register/actors/figures/data/figures.rules.ts';
+import { raisedCode } from '../column-values.rules.ts';
+import { readTypeOrKind } from '../facts-target.rules.ts';
 
 export const smallRoundsField = 'smallRounds';
 
@@ -20,10 +22,14 @@ const words = {
   unknown: { fr: 'Non : les importer sans leur montant', en: 'No: import them without their amounts' },
 } as const;
 
-const smallestUsual = { round: 500_000n, series: 10_000_000n };
+/** In cents. Lists write 0.01 M€ for an amount that they do not know. */
+const smallestUsual = { round: 1_000_001n, series: 10_000_000n };
 
-/** The column in which a row, as `cellWriter` wrote it, gives a round that is too small for its kind. */
-function smallRoundColumn({ columns, answers }: Choices, { cells }: ChosenRow): ColumnChoice | undefined {
+/** The last two are columns of a list of organisations. */
+const amountFields = ['value', 'round', `figure:${raisedCode}`, `figure:${raisedToDateCode}`];
+
+/** The columns in which a row, as `cellWriter` wrote it, gives funds that are too small for their kind. */
+function smallColumns({ columns, answers }: Choices, { cells }: ChosenRow): ColumnChoice[] {
   const codes = columns.flatMap((column) => {
     const cell = column.field === 'type' || column.field === 'kind' ? (cells[column.index] ?? '') : '';
     return cell === '' ? [] : (chosenValue(column, cell) ?? readTypeOrKind(cell) ?? []);
@@ -31,8 +37,9 @@ function smallRoundColumn({ columns, answers }: Choices, { cells }: ChosenRow): 
   const isSeries = codes.some((code) => /^(?:series_|late_stage)/.test(code));
   const said = codes.length > 0 ? codes : [answers['factType'] || 'round'];
   const isRound = isSeries || said.every((code) => code === 'round' || code === 'seed');
-  return columns.find((column) => {
-    if (!isRound || (column.field !== 'value' && column.field !== 'round')) return false;
+  return columns.filter((column) => {
+    const { field } = column;
+    if (!amountFields.includes(field ?? '') || !(isRound || field?.startsWith('figure:'))) return false;
     const cents = signedCentsOf(tidyValue(cells[column.index] ?? ''), column);
     return cents !== false && cents >= smallestDeal && cents < smallestUsual[isSeries ? 'series' : 'round'];
   });
@@ -40,17 +47,29 @@ function smallRoundColumn({ columns, answers }: Choices, { cells }: ChosenRow): 
 
 /** The row without its very small amount, if the team said that such amounts are wrong. */
 export function withoutSmallAmount(choices: Choices, row: ChosenRow): ChosenRow {
-  const column = choices.answers[smallRoundsField] === 'unknown' && smallRoundColumn(choices, row);
-  return column ? { ...row, cells: row.cells.with(column.index, '') } : row;
+  const small = choices.answers[smallRoundsField] === 'unknown' ? smallColumns(choices, row) : [];
+  if (small.length === 0) return row;
+  return {
+    ...row,
+    cells: row.cells.map((cell, at) => (small.some(({ index }) => index === at) ? '' : cell)),
+  };
 }
 
-export async function askSmallRounds({ choices, rows, questions, isReadable }: Review): Promise<void> {
-  if (!isReadable) return;
-  const write = cellWriter(factsTarget, choices);
-  const nameAt = choices.columns.findIndex(({ field }) => field === 'company');
+export async function askSmallRounds({
+  target,
+  choices,
+  rows,
+  questions,
+  isReadable,
+}: Review): Promise<void> {
+  const fields = choices.columns.map(({ field }) => field ?? '');
+  // An export has a column of versions, and its amounts were confirmed when they came in.
+  if (!isReadable || fields.includes('version') || !fields.some((one) => amountFields.includes(one))) return;
+  const write = cellWriter(target, choices);
+  const nameAt = fields.findIndex((one) => one === 'company' || one === 'name');
   const options = (['keep', 'unknown'] as const).map((value) => ({ value, label: words[value] }));
   for await (const row of withPauses(rows)) {
-    const column = smallRoundColumn(choices, write(row));
+    const [column] = smallColumns(choices, write(row));
     if (!column) continue;
     const example = `${row.cells[nameAt] ?? row.line} (${row.cells[column.index]})`
       .slice(0, 80)

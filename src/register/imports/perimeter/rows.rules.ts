@@ -89,8 +89,7 @@ export async function withLocalRows(
         : met,
     );
   const { sides, unlisted } = await newRows(rows, known);
-  const maySpread = repeated.size > 0;
-  const spread = await actorsOnBothSides(maySpread ? rows : [], columns, (actor) => repeated.has(actor));
+  const spread = await actorsOnBothSides(rows, columns, repeated);
   const places = perimeterOf(perimeter);
   const isLocal = (actor?: KnownActor): boolean =>
     actor?.state === 'listed' && townSide(actor, places) === 'inside';

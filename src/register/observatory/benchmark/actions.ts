@@ -7,8 +7,8 @@ import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { registerPermissions } from '#register/actors/core/permissions.ts';
 import type { ImportSource } from '#register/actors/model/import-plan.rules.ts';
-import type { ListCounts } from './counts.rules.ts';
-import type { CitedAmount } from './queries.ts';
+import type { ListCounts, ListedAmount } from './counts.rules.ts';
+import type { CitedAmount } from './hidden.queries.ts';
 
 export interface NewBenchmark {
   readonly id: string;
@@ -16,18 +16,18 @@ export interface NewBenchmark {
   readonly source: ImportSource;
   readonly isPublic: boolean;
   readonly counts: ListCounts | null;
+  readonly amounts?: readonly ListedAmount[];
   readonly replaces: readonly string[];
 }
 
 /** Unless it is invented, it has the id of its import, and is read once that import is applied. */
 export async function storeBenchmark(tx: Tx, one: NewBenchmark): Promise<void> {
-  const { id, counts, replaces } = one;
+  const { id, counts, replaces, amounts = [] } = one;
   if (counts === null && replaces.length === 0) return;
-  await sql`insert into register.benchmark (id, territory_id, import_id, replaces, source, is_public, counts)
+  await sql`insert into register.benchmark (id, territory_id, import_id, replaces, source, is_public, counts, amounts)
     values (${id}::uuid, ${one.territoryId}::uuid, ${counts?.invented ? null : id}::uuid, ${[...replaces]}::uuid[],
-      ${JSON.stringify(one.source)}::jsonb, ${one.isPublic}, ${counts && JSON.stringify(counts)}::jsonb)`.execute(
-    tx,
-  );
+      ${JSON.stringify(one.source)}::jsonb, ${one.isPublic}, ${counts && JSON.stringify(counts)}::jsonb,
+      ${JSON.stringify(amounts)}::jsonb)`.execute(tx);
 }
 
 export async function storeCitedAmounts(
@@ -35,7 +35,7 @@ export async function storeCitedAmounts(
   importId: string,
   amounts: readonly CitedAmount[],
 ): Promise<void> {
-  await sql`update register.benchmark set amounts = ${JSON.stringify(amounts)}::jsonb
+  await sql`update register.benchmark set amounts = amounts || ${JSON.stringify(amounts)}::jsonb
     where import_id = ${importId}::uuid`.execute(tx);
 }
 

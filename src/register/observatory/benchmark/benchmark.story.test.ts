@@ -54,7 +54,7 @@ onPeople(
     const bars = chosen.root.querySelector('.finding-bars')?.querySelectorAll('li');
     assert.deepEqual(
       bars?.map(({ text }) => text),
-      ['Grenoble 2,2', 'Dijon 1,2', 'Lyon 0,8'],
+      ['1er\u00a0Grenoble 2,2', 'Dijon, hors classement 1,1', '4e\u00a0Lyon 0,8'],
     );
     assert.partialDeepStrictEqual(await lastEntry(world), { event: 'peers.set' });
     assert.deepEqual(await findings(world), found);

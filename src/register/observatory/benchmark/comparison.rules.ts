@@ -1,14 +1,14 @@
 // A territory among the places of its kind, as one list counts them.
 import type { ImportSource } from '#register/actors/model/import-plan.rules.ts';
 import { frenchCommunes } from '#register/actors/places/communes.rules.ts';
-import { epciOf, everyEpci } from '#register/actors/places/epci.rules.ts';
+import { epciOf, everyEpci, everyEpt } from '#register/actors/places/epci.rules.ts';
 import {
   everyTerritory,
   findTerritory,
   type NamedTerritory,
   type TerritoryKind,
 } from '#register/actors/places/territory-codes.rules.ts';
-import { emptyTally, type ListCounts, sumOfTallies, type Tally } from './counts.rules.ts';
+import { emptyTally, type ListCounts, type Tally, talliesByPlace, tallyOf } from './counts.rules.ts';
 
 /** The team's page. */
 export const comparisonPath = '/acteurs/comparaison';
@@ -21,6 +21,8 @@ export interface Benchmark {
   readonly day: string;
   readonly counts: ListCounts;
   readonly isPublic: boolean;
+  /** It was counted by rows, and repeats a local company: its figures may be too high until it is imported again. */
+  readonly needsRecount?: boolean;
   /** The periods whose sums include an amount that is not public any more. */
   readonly hiddenPeriods: readonly string[];
   /** The last version of an earlier date. */
@@ -32,6 +34,8 @@ export interface Area {
   readonly name: string;
   readonly population: number;
   readonly tally: Tally;
+  /** Set if some of its communes are the territory's, and are left out of it: its population with them. */
+  readonly wholePopulation?: number;
 }
 
 export interface Comparison {
@@ -43,7 +47,7 @@ export interface Comparison {
   readonly isComposite: boolean;
   readonly own: Area;
   readonly country: Area;
-  /** Every place of that kind that shares no commune with the territory. */
+  /** Every place of that kind, without the territory's communes. */
   readonly others: readonly Area[];
   /** Those of at least `floor` inhabitants, among which it is ranked. */
   readonly group: readonly Area[];
@@ -72,36 +76,35 @@ export function placeAround(commune: string, level: TerritoryKind): string | und
   return level === 'epci' ? epciOf(commune)?.code : frenchCommunes().byCode.get(commune)?.department;
 }
 
-/** The populations of EPCI and of communes are not of the same census, so both sides take the one or the other. */
-function everyPlace(level: TerritoryKind, isOfEpcis: boolean): Omit<Area, 'tally'>[] {
-  if (isOfEpcis) return everyEpci();
+function everyPlace(level: TerritoryKind): Omit<Area, 'tally'>[] {
+  if (level === 'epci') return everyEpci();
   if (level === 'commune') return [...frenchCommunes().byCode.values()];
   return everyTerritory()
     .filter(({ kind }) => kind === level)
     .map(({ code, name, communes }) => ({ code, name, population: populationOf(communes) }));
 }
 
-/** An EPCI goes by its largest town if its name has that town's, and otherwise by its own name. */
+/** An EPCI goes by its largest town if its name has that town's, and otherwise by its own name and that town's. */
 export function shortName({ code, name }: Pick<Area, 'code' | 'name'>): string {
   const place = findTerritory(code);
   if (place?.kind !== 'epci') return name;
   const [town] = place.communes
     .flatMap((one) => frenchCommunes().byCode.get(one) ?? [])
     .sort((a, b) => b.population - a.population);
-  return town && name.includes(town.name)
-    ? town.name
-    : name.replace(/^C[ACU] (?:du |de la |des |de |d')?/, '');
+  if (town && name.includes(town.name)) return town.name;
+  return name.replace(/^C[ACU] (?:du |de la |des |de l'|de |d')?/, '') + (town ? ` (${town.name})` : '');
 }
 
-export function ownTally({ communes, invented }: ListCounts, places: readonly NamedTerritory[]): Tally {
-  const codes = new Set(invented ? ['0'] : places.flatMap((place) => place.communes));
-  return sumOfTallies([...codes].map((code) => communes[code]));
+export function ownTally(counts: ListCounts, places: readonly NamedTerritory[]): Tally {
+  const codes = new Set(counts.invented ? ['0'] : places.flatMap((place) => place.communes));
+  return tallyOf(counts, (code) => codes.has(code));
 }
 
 function areasOf(
-  { communes, invented }: ListCounts,
+  counts: ListCounts,
   places: readonly NamedTerritory[],
 ): [Omit<Area, 'tally'>, Area[], number] {
+  const { communes, invented } = counts;
   if (invented) {
     const all = invented.map((one, at) => ({
       ...one,
@@ -113,21 +116,21 @@ function areasOf(
   }
   const level = levelOf(places);
   const inside = new Set(places.flatMap((place) => place.communes));
-  const touched = new Set([...inside].map((code) => placeAround(code, level)));
-  const byPlace = Map.groupBy(Object.entries(communes), ([code]) => placeAround(code, level));
-  const tallies = new Map([...byPlace].map(([code, all]) => [code, sumOfTallies(all.map(([, one]) => one))]));
+  const shared = Map.groupBy(inside, (code) => placeAround(code, level));
+  const tallies = talliesByPlace(counts, (code) => (inside.has(code) ? undefined : placeAround(code, level)));
   const none = emptyTally();
-  const isOfEpcis = places.every(({ kind }) => kind === 'epci');
-  const all = everyPlace(level, isOfEpcis);
-  const others = all
-    .filter(({ code, population }) => !touched.has(code) && population > 0)
-    .map(({ code, name, population }) => ({ code, name, population, tally: tallies.get(code) ?? none }));
+  const all = everyPlace(level);
+  const others = all.map(({ code, name, population }): Area => {
+    const area = { code, name, population, tally: tallies.get(code) ?? none };
+    const taken = shared.get(code);
+    return taken
+      ? { ...area, population: population - populationOf(taken), wholePopulation: population }
+      : area;
+  });
   const [only, second] = places;
-  const named = only && !second ? only : { code: '', name: '' };
-  const population = isOfEpcis
-    ? inhabitants(all.filter(({ code }) => touched.has(code)))
-    : populationOf(inside);
-  return [{ code: named.code, name: named.name, population }, others, inhabitants(all)];
+  const { code, name } = only && !second ? only : { code: '', name: '' };
+  const own = { code, name, population: populationOf(inside) };
+  return [own, others.filter(({ population }) => population > 0), inhabitants(all)];
 }
 
 /** Null for a territory without a perimeter in France. */
@@ -141,11 +144,11 @@ export function compare(list: Benchmark, places: readonly NamedTerritory[]): Com
     list,
     places: counts.invented ? [] : places,
     level: counts.invented ? 'epci' : levelOf(places),
-    isComposite: !counts.invented && places.length > 1,
+    isComposite: !counts.invented && (places.length > 1 || everyEpt().some(({ code }) => code === own.code)),
     own: { ...own, tally: ownTally(counts, places) },
-    country: { code: '', name: 'France', population, tally: sumOfTallies(Object.values(counts.communes)) },
+    country: { code: '', name: 'France', population, tally: tallyOf(counts) },
     others,
-    group: others.filter((one) => one.population >= floor),
+    group: others.filter((one) => (one.wholePopulation ?? one.population) >= floor),
     floor,
   };
 }

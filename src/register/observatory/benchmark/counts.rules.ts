@@ -1,6 +1,7 @@
 // What a national list counts in each commune. Every row is counted by the same rule, wherever it is.
 
 import { frenchCommunes } from '#register/actors/places/communes.rules.ts';
+import { isBasedInside, type ListedSite } from '#register/actors/places/head-office.rules.ts';
 import { frenchTerritories } from '#sirene/public.ts';
 import { type Tag, tagReader, withFamilies } from './tags.rules.ts';
 
@@ -24,11 +25,22 @@ export interface Tally {
   readonly raised: Record<string, Sum>;
 }
 
+/** Its place is a commune's code, `abroad`, or null. */
+type Site = ListedSite<string | null>;
+
+/** It has sites in several places, or the list gives only a branch of it. */
+interface SpreadCompany {
+  readonly sites: readonly Site[];
+  readonly tally: Tally;
+}
+
 export interface ListCounts {
   /** What the list's organisations are: the team said that they are start-ups, or they are there for a round. */
   readonly subject: 'startups' | 'companies' | 'funded';
   readonly tags: readonly Tag[];
   readonly communes: Readonly<Record<string, Tally>>;
+  /** The companies that one commune's tally cannot hold. Absent from counts that took each row for a company. */
+  readonly spread?: readonly SpreadCompany[];
   /** The companies abroad or without a known town, which are in no comparison. */
   readonly unplaced: Tally;
   readonly abroad: number;
@@ -37,12 +49,26 @@ export interface ListCounts {
 }
 
 export interface ListedCompany {
-  /** A commune's code, `abroad`, or null. */
-  readonly place: string | null;
+  readonly names: string[];
+  readonly sirens: string[];
+  readonly sites: Site[];
   readonly labels: string[];
   readonly founded: string | null;
   /** Cents, by period. */
   readonly raised: Record<string, number>;
+}
+
+/** A company's part in a sum. Its keys stand for its names and its SIREN. */
+export interface ListedAmount {
+  readonly keys: readonly string[];
+  readonly departments: readonly string[];
+  readonly period: string;
+  readonly cents: number;
+}
+
+export interface CountedList {
+  readonly counts: ListCounts;
+  readonly amounts: readonly ListedAmount[];
 }
 
 export function emptyTally(): Tally {
@@ -64,10 +90,36 @@ function addTo(total: Tally, { companies, tags, founded, raised }: Tally): void 
   }
 }
 
-export function sumOfTallies(tallies: Iterable<Tally | undefined>): Tally {
-  const total = emptyTally();
-  for (const one of tallies) if (one) addTo(total, one);
-  return total;
+/**
+ * By the place that `placeOf` gives each commune. A company counts once in each place where it has a site.
+ * As in the directory, its funds count only where it is based.
+ */
+export function talliesByPlace(
+  { communes, spread = [] }: ListCounts,
+  placeOf: (commune: string) => string | undefined,
+): Map<string | undefined, Tally> {
+  const tallies = new Map<string | undefined, Tally>();
+  const add = (place: string | undefined, tally: Tally): void =>
+    addTo(tallies.getOrInsertComputed(place, emptyTally), tally);
+  for (const [code, tally] of Object.entries(communes)) add(placeOf(code), tally);
+  for (const { sites, tally } of spread) {
+    const placed = sites.map((one) => ({
+      ...one,
+      place: isCommune(one.place) ? placeOf(one.place) : undefined,
+    }));
+    for (const own of new Set(placed.map(({ place }) => place)))
+      add(own, isBasedInside(placed, (place) => place === own) ? tally : { ...tally, raised: {} });
+  }
+  return tallies;
+}
+
+/** Of the communes that pass the test, taken as one place. */
+export function tallyOf(counts: ListCounts, isInside: (commune: string) => boolean = () => true): Tally {
+  return talliesByPlace(counts, (code) => (isInside(code) ? '' : undefined)).get('') ?? emptyTally();
+}
+
+function isCommune(place: string | null): place is string {
+  return place !== null && place !== 'abroad';
 }
 
 const placedMin = 100;
@@ -79,7 +131,7 @@ export function coversCountry(places: readonly (string | null)[]): boolean {
   const regions = new Map<string, number>();
   let placed = 0;
   for (const place of places) {
-    const commune = place === null || place === 'abroad' ? undefined : frenchCommunes().byCode.get(place);
+    const commune = isCommune(place) ? frenchCommunes().byCode.get(place) : undefined;
     if (!commune) continue;
     const region = frenchTerritories().regionOfDepartment.get(commune.department) ?? '';
     regions.set(region, (regions.get(region) ?? 0) + 1);
@@ -91,9 +143,6 @@ export function coversCountry(places: readonly (string | null)[]): boolean {
   return placed >= placedMin && 2 * placed > places.length && regions.size >= regionsMin && isSpread;
 }
 
-/** Lists write a small amount, such as 0.01 M€, where they do not know it. */
-const unknownCentsMax = 1_000_000;
-
 export function countCompanies(
   companies: readonly ListedCompany[],
   subject: ListCounts['subject'],
@@ -104,22 +153,34 @@ export function countCompanies(
   const positions = new Map(tags.map(({ key }, at) => [key, at]));
   const communes: Record<string, Tally> = {};
   const unplaced = emptyTally();
-  for (const [at, { place, founded, raised }] of companies.entries()) {
-    const isPlaced = place !== null && place !== 'abroad';
-    if (isPlaced) communes[place] ??= emptyTally();
-    addTo((isPlaced && communes[place]) || unplaced, {
-      companies: 1,
-      tags: Object.fromEntries(
-        (keys[at] ?? []).flatMap((key) => positions.get(key) ?? []).map((tag) => [tag, 1]),
-      ),
-      founded: founded ? { [founded]: 1 } : {},
-      raised: Object.fromEntries(
-        Object.entries(raised)
-          .filter(([, cents]) => cents > unknownCentsMax)
-          .map(([period, cents]) => [period, { cents, companies: 1, largest: cents }]),
-      ),
-    });
+  const spread: SpreadCompany[] = [];
+  let abroad = 0;
+  for (const [at, company] of companies.entries()) {
+    const tally = tallyOfOne(
+      company,
+      (keys[at] ?? []).flatMap((key) => positions.get(key) ?? []),
+    );
+    const known = company.sites.filter(({ place }) => place !== null);
+    const sites = [...new Map(known.map((one) => [`${one.place} ${one.isHeadOffice}`, one])).values()];
+    const first = sites.map(({ place }) => place).find(isCommune);
+    if (first === undefined) {
+      addTo(unplaced, tally);
+      abroad += Number(sites.length > 0);
+    } else if (sites.every(({ place }) => place === first) && isBasedInside(sites, () => true)) {
+      communes[first] ??= emptyTally();
+      addTo(communes[first], tally);
+    } else spread.push({ sites, tally });
   }
-  const abroad = companies.filter(({ place }) => place === 'abroad').length;
-  return { subject, tags, communes, unplaced, abroad };
+  return { subject, tags, communes, spread, unplaced, abroad };
+}
+
+function tallyOfOne({ founded, raised }: ListedCompany, tags: readonly number[]): Tally {
+  return {
+    companies: 1,
+    tags: Object.fromEntries(tags.map((tag) => [tag, 1])),
+    founded: founded ? { [founded]: 1 } : {},
+    raised: Object.fromEntries(
+      Object.entries(raised).map(([period, cents]) => [period, { cents, companies: 1, largest: cents }]),
+    ),
+  };
 }

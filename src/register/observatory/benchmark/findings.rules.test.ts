@@ -2,13 +2,15 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { parse } from 'csv-parse/sync';
+import { inhabitantsOf } from '#register/actors/places/in-perimeter.rules.ts';
+import { parsePerimeter } from '#register/actors/places/perimeter.rules.ts';
 import { findTerritory } from '#register/actors/places/territory-codes.rules.ts';
 import { sharedData } from '../../../../test/harness/shared-data.ts';
 import { type Finding, sentenceOf } from '../findings/model/finding.rules.ts';
 import { compare } from './comparison.rules.ts';
-import { countCompanies, coversCountry, type ListedCompany, sumOfTallies } from './counts.rules.ts';
+import { countCompanies, coversCountry, type ListedCompany, tallyOf } from './counts.rules.ts';
 import { findingsOf } from './findings.rules.ts';
-import { specialitiesOf } from './specialities.rules.ts';
+import { rareTags, specialitiesOf } from './specialities.rules.ts';
 
 const [grenoble, voiron, paris, lyon, toulouse, nantes] = [
   '38185',
@@ -21,7 +23,14 @@ const [grenoble, voiron, paris, lyon, toulouse, nantes] = [
 
 function companies(place: string, count: number, label = 'health', euros = 0): ListedCompany[] {
   const raised = euros > 0 ? { all: 100 * euros } : {};
-  return Array.from({ length: count }, () => ({ place, labels: [label], founded: null, raised }));
+  return Array.from({ length: count }, () => ({
+    names: [],
+    sirens: [],
+    sites: [{ place }],
+    labels: [label],
+    founded: null,
+    raised,
+  }));
 }
 
 function findings(all: readonly ListedCompany[], codes = ['200040715']): Map<string, Finding> {
@@ -81,10 +90,10 @@ test('a sum says what one company weighs, and draws no place of one or two compa
   );
 });
 
-test('a rank says who is almost level, and a very small amount is unknown', () => {
+test('a rank says who is almost level, and how many companies have an amount', () => {
   const found = findings([
     ...companies(grenoble, 5, 'health', 2e6),
-    ...companies(grenoble, 2, 'health', 1e4),
+    ...companies(grenoble, 2),
     ...companies(lyon, 6, 'health', 1.6e6),
   ]);
   for (const key of ['rank-companies-1', 'rank-funds-all-1'])
@@ -125,20 +134,94 @@ test('a speciality needs five companies and a gap that chance does not explain',
   assert.deepEqual([special(5, 5), special(4, 1), special(5, 50)], [true, false, false]);
 });
 
+test('a place that is partly inside the perimeter stays in the ranking, without the shared towns', () => {
+  const all = [...companies(paris, 500), ...companies('91477', 50), ...companies('92002', 1)];
+  const rank = findings(all, ['200056232', '247800584', '92002']).get('rank-companies-1');
+  assert.match(sentenceOf(rank, 'en'), /^Taken as one, 2nd against 16 /);
+  assert.match(rank.caveat.en, /Without the territory’s towns: Paris\./);
+  assert.deepEqual(
+    rank.picture.items.map(({ value }) => value),
+    [500, 51],
+  );
+});
+
+test('a territory of Grand Paris is a perimeter, which is ranked against the rest of Grand Paris', () => {
+  const { code } = parsePerimeter('Plaine Commune').value[0];
+  const rank = findings([...companies(paris, 500), ...companies('93066', 50)], [code]).get(
+    'rank-companies-1',
+  );
+  assert.match(sentenceOf(rank, 'en'), /^Taken as one, 2nd against 16 /);
+});
+
+test('a note gives the population that the territory’s page gives, and its census', () => {
+  const codes = ['200040715', '243800984', '200018166'];
+  const { note } = findings(companies(grenoble, 9), codes).get('rank-density-1');
+  assert.equal(note.perimeter.en.replace(/.*\(|\D/g, ''), String(inhabitantsOf(codes)));
+  assert.match(note.definition.en, /2023 census/);
+});
+
+test('bars say their ranks when a place that is ahead is not drawn', () => {
+  const funds = findings([
+    ...companies(nantes, 2, 'health', 9e7),
+    ...companies(lyon, 5, 'health', 3e6),
+    ...companies(grenoble, 5, 'health', 2e6),
+  ]).get('rank-funds-all-1');
+  assert.deepEqual(
+    funds.picture.items.map(({ label }) => label.en),
+    ['2nd\u00a0Lyon', '3rd\u00a0Grenoble'],
+  );
+});
+
+test('with 600 independent tags, at most 5 % of random territories get a speciality or a weak sector', (t) => {
+  let seed = 1;
+  const random = () => {
+    seed = (seed * 48_271) % 2_147_483_647;
+    return seed / 2_147_483_647;
+  };
+  const tags = Array.from({ length: 600 }, (_, at) => ({ key: `${at}`, label: `${at}`, family: `${at}` }));
+  const shares = tags.map(() => 0.002 + 0.08 * random() ** 2);
+  const rows = Array.from({ length: 10_000 }, () =>
+    tags.flatMap((_, at) => (random() < shares[at] ? at : [])),
+  );
+  const tally = (some) => {
+    const counts = Array(tags.length).fill(0);
+    for (const row of some) for (const tag of row) counts[tag] += 1;
+    return { companies: some.length, tags: counts };
+  };
+  const country = tally(rows);
+  for (const size of [50, 200, 500]) {
+    const territories = Array.from({ length: 300 }, () =>
+      tally(rows.filter(() => random() < size / rows.length)),
+    );
+    const found = [specialitiesOf, rareTags].map(
+      (rule) => territories.filter((own) => rule(tags, own, country).length > 0).length,
+    );
+    t.diagnostic(`${size} companies: ${found.join(' and ')} of 300`);
+    assert.ok(Math.max(...found) <= 15, found.join());
+  }
+  const without = tally(
+    rows.filter((row) => !row.includes(shares.indexOf(Math.max(...shares)))).slice(0, 500),
+  );
+  assert.ok(rareTags(tags, without, country).length > 0);
+});
+
 const file = sharedData('startup_lists/df_french_tech.csv');
 
 test('at most 5 % of random groups of fifty real companies get a speciality', { skip: !file }, (t) => {
   const rows: Record<string, string>[] = parse(readFileSync(file ?? ''), { columns: true });
-  const { tags, communes } = countCompanies(
+  const counts = countCompanies(
     rows.map((row, at) => ({
-      place: String(at),
+      names: [],
+      sirens: [],
+      sites: [{ place: String(at) }],
       labels: Object.entries(row).flatMap(([heading, cell]) => (/^(field|mot)/.test(heading) && cell) || []),
       founded: null,
       raised: {},
     })),
     'startups',
   );
-  const country = sumOfTallies(Object.values(communes));
+  const { tags, communes } = counts;
+  const country = tallyOf(counts);
   let seed = 1;
   const groups = Array.from({ length: 500 }, () => {
     const drawn = new Set<number>();
@@ -146,7 +229,7 @@ test('at most 5 % of random groups of fifty real companies get a speciality', { 
       seed = (seed * 48_271) % 2_147_483_647;
       drawn.add(seed % rows.length);
     }
-    return sumOfTallies([...drawn].map((at) => communes[at]));
+    return tallyOf({ ...counts, communes: Object.fromEntries([...drawn].map((at) => [at, communes[at]])) });
   });
   const found = groups.filter((group) => specialitiesOf(tags, group, country).length > 0).length;
   t.diagnostic(`${found} of 500`);

@@ -4,14 +4,14 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { type Finding, inBoth } from '../findings/model/finding.rules.ts';
 import { type Area, type Comparison, ownTally } from './comparison.rules.ts';
-import { sumOfTallies } from './counts.rules.ts';
+import { tallyOf } from './counts.rules.ts';
 import {
   barsOf,
   closeBehind,
-  isTooFew,
   labelOf,
   type Measure,
   measuresOf,
+  rankedBars,
   rankWithoutLargest,
   shareText,
   standingOf,
@@ -34,7 +34,7 @@ const groupMin = 8;
 const barsMax = 7;
 
 function mayPublish({ list }: Comparison, { period = '' }: Pick<Measure, 'period'> = {}): boolean {
-  return list.isPublic && !list.hiddenPeriods.includes(period);
+  return list.isPublic && !list.needsRecount && !list.hiddenPeriods.includes(period);
 }
 
 /** The first ones, so that no bar hides who is ahead, and the territory wherever it stands. */
@@ -139,14 +139,7 @@ function rankFinding(comparison: Comparison, measure: Measure): Finding[] {
         fr: `${measure.name.fr}, ${isComposite ? 'face à' : 'parmi les'} ${count.fr} ${names.fr}, selon ${listName(comparison).fr}${isCut ? '\u00a0: les six en tête, puis le territoire' : ''}`,
         en: `${measure.name.en}, ${isComposite ? 'against' : 'among the'} ${count.en} ${names.en}, according to ${listName(comparison).en}${isCut ? ': the top six, then the territory' : ''}`,
       },
-      picture: {
-        kind: 'bars',
-        items: barsOf(
-          comparison,
-          drawn.filter((one) => !isTooFew(one, measure)),
-          measure,
-        ),
-      },
+      picture: { kind: 'bars', items: rankedBars(comparison, drawn, measure) },
       caveat: joined(
         perimeterCaveat(comparison),
         closeCaveat(comparison, measure),
@@ -246,8 +239,8 @@ function specialityFinding(comparison: Comparison, speciality: TagShare, positio
         },
     ),
     note: noteOf(comparison, {
-      fr: `Entreprises auxquelles la liste donne le secteur ou le mot-clé «\u00a0${tag.label}\u00a0», parmi d’autres. Un tirage au hasard donnerait un tel écart moins d’une fois sur mille.${isConcentrated ? '' : bars.fr}`,
-      en: `Companies to which the list gives the sector or tag “${tag.label}”, among others. A random draw would give such a gap less than once in a thousand.${isConcentrated ? '' : bars.en}`,
+      fr: `Entreprises auxquelles la liste donne le secteur ou le mot-clé «\u00a0${tag.label}\u00a0», parmi d’autres. Sur les ${list.counts.tags.length} secteurs et mots-clés essayés, le hasard seul donnerait un tel écart à moins d’un territoire sur vingt.${isConcentrated ? '' : bars.fr}`,
+      en: `Companies to which the list gives the sector or tag “${tag.label}”, among others. Over the ${list.counts.tags.length} sectors and tags that were tried, chance alone would give such a gap to fewer than one territory in twenty.${isConcentrated ? '' : bars.en}`,
     }),
     isPublishable: mayPublish(comparison),
     strength: Math.max(30, 60 + Math.min(count, 25) - 4 * position + (isConcentrated ? 8 : 0)),
@@ -260,10 +253,7 @@ function growthFinding(comparison: Comparison): Finding[] {
   const { earlier } = list;
   if (!earlier) return [];
   const [before, after] = [ownTally(earlier.counts, places).companies, own.tally.companies];
-  const [allBefore, allAfter] = [
-    sumOfTallies(Object.values(earlier.counts.communes)).companies,
-    country.tally.companies,
-  ];
+  const [allBefore, allAfter] = [tallyOf(earlier.counts).companies, country.tally.companies];
   if (before < companiesMin || after - before < 3 || after / before <= allAfter / allBefore) return [];
   const { many, name } = subjects[list.counts.subject];
   const length = [4, 7].find((size) => earlier.day.slice(0, size) !== list.day.slice(0, size)) ?? 10;
@@ -299,7 +289,7 @@ function growthFinding(comparison: Comparison): Finding[] {
         en: `The whole list went from ${numberText(allBefore).en} to ${numberText(allAfter).en}. A company that joins the list is not always new.`,
       }),
       note: noteOf(comparison, null),
-      isPublishable: list.isPublic && earlier.isPublic,
+      isPublishable: mayPublish(comparison) && earlier.isPublic,
       strength: 50,
     },
   ];

@@ -5,7 +5,7 @@ import { formatShare, roundedPercent } from '#kit/base/numbers.ts';
 import { inBoth, type PictureItem } from '../findings/model/finding.rules.ts';
 import { type Area, type Comparison, shortName } from './comparison.rules.ts';
 import { toDate } from './counts.rules.ts';
-import { benchmarkWords, numberText, subjects } from './words.rules.ts';
+import { benchmarkWords, numberText, rankText, subjects } from './words.rules.ts';
 
 export interface Measure {
   readonly key: string;
@@ -143,4 +143,23 @@ export function barsOf(
       isHighlighted: area === comparison.own,
     }))
     .sort((a, b) => b.value - a.value);
+}
+
+/** For a chart under a rank. Unless its bars are the group's first in their order, each says its own rank. */
+export function rankedBars(comparison: Comparison, areas: readonly Area[], measure: Measure): PictureItem[] {
+  const ranked = [comparison.own, ...comparison.group];
+  const drawn = areas.filter((one) => !isTooFew(one, measure)).sort((a, b) => measure.of(b) - measure.of(a));
+  const ranks = drawn.map((one) => (ranked.includes(one) ? standingOf(one, ranked, measure.of).rank : null));
+  const bars = barsOf(comparison, drawn, measure);
+  if (ranks.every((rank, at) => rank === at + 1)) return bars;
+  return bars.map((bar, at) => {
+    const rank = ranks[at];
+    const { label } = bar;
+    const numbered = inBoth((lang) =>
+      rank
+        ? `${rankText(rank)[lang]}\u00a0${label[lang]}`
+        : `${label[lang]}, ${benchmarkWords.unranked[lang]}`,
+    );
+    return { ...bar, label: numbered };
+  });
 }

@@ -1,8 +1,9 @@
 // What every comparison says of its list, its group and its perimeter.
 import { counted } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
+import { censusYear } from '#register/actors/places/communes.rules.ts';
 import { type FindingNote, inBoth } from '../findings/model/finding.rules.ts';
-import type { Area, Comparison } from './comparison.rules.ts';
+import { type Area, type Comparison, shortName } from './comparison.rules.ts';
 import { toDate } from './counts.rules.ts';
 import {
   isTooFew,
@@ -33,9 +34,21 @@ export function joined(...texts: readonly (Said | null | false)[]): Said | null 
   return said.length === 0 ? null : inBoth((lang) => said.map((one) => one[lang]).join(' '));
 }
 
-export function perimeterCaveat({ list, places, isComposite, level }: Comparison): Said | null {
+export function perimeterCaveat(comparison: Comparison): Said | null {
+  const { list, places, group } = comparison;
   if (list.counts.invented) return benchmarkWords.invented;
-  if (!isComposite) return null;
+  const cut = group.filter(({ wholePopulation }) => wholePopulation !== undefined);
+  const names = cut.map(shortName).join(', ');
+  return joined(
+    places.length > 1 && compositeCaveat(comparison),
+    cut.length > 0 && {
+      fr: `Sans les communes du territoire\u00a0: ${names}.`,
+      en: `Without the territory’s towns: ${names}.`,
+    },
+  );
+}
+
+function compositeCaveat({ places, level }: Comparison): Said {
   const [kind = level, other] = new Set(places.map((one) => one.kind));
   const parts = other ? { fr: 'collectivités', en: 'areas' } : levels[kind];
   return {
@@ -98,8 +111,8 @@ export function noteOf(comparison: Comparison, definition: Said | null): Finding
   const { title, publisher } = list.source;
   const names = places.map(({ name }) => name).join(', ') || own.name;
   const rule = !list.counts.invented && {
-    fr: `Tous les lieux sont comptés dans le même fichier, avec les populations de l’Insee.${level === 'epci' ? ' Un nom de ville désigne toute son intercommunalité (EPCI).' : ''}`,
-    en: `Every place is counted from the same file, with INSEE’s populations.${level === 'epci' ? ' A town’s name stands for its whole group of towns (EPCI).' : ''}`,
+    fr: `Tous les lieux sont comptés dans le même fichier, avec les populations du recensement de ${censusYear} (Insee). Une entreprise compte une fois dans chaque lieu où elle a un site.${level === 'epci' ? ' Un nom de ville désigne toute son intercommunalité (EPCI).' : ''}`,
+    en: `Every place is counted from the same file, with the populations of INSEE’s ${censusYear} census. A company counts once in each place where it has a site.${level === 'epci' ? ' A town’s name stands for its whole group of towns (EPCI).' : ''}`,
   };
   return {
     definition:
@@ -121,7 +134,7 @@ export function sumDefinition({ own }: Comparison, { period }: Measure): Said | 
     numberText(own.tally.companies),
   ];
   return {
-    fr: `Seuls comptent les montants de plus de 10\u202f000\u00a0€ que la liste donne en euros\u00a0: ici, pour ${known.fr} de ses entreprises sur ${all.fr}.`,
-    en: `Only the amounts of over €10,000 that the list gives in euros count: here, for ${known.en} of its ${all.en} companies.`,
+    fr: `Seuls comptent les montants que la liste donne en euros, là où l’entreprise a son siège ou tous ses sites\u00a0: ici, pour ${known.fr} de ses entreprises sur ${all.fr}.`,
+    en: `Only the amounts that the list gives in euros count, where the company has its head office or all its sites: here, for ${known.en} of its ${all.en} companies.`,
   };
 }

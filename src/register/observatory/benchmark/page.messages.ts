@@ -33,6 +33,10 @@ export const comparisonWords = {
     fr: 'Cette liste est privée : sa source n’a ni adresse ni licence, ou ses lignes sont réservées à l’équipe. Aucun constat public ne peut en être tiré.',
     en: 'This list is private: its source has no address or licence, or its rows are for the team only. No public finding can come from it.',
   },
+  needsRecount: {
+    fr: 'Cette liste a plusieurs lignes pour une même entreprise, qui a pu compter plusieurs fois. Importez-la de nouveau pour publier ses constats.',
+    en: 'This list has several rows for one company, which may have been counted more than once. Import it again to publish its findings.',
+  },
   hasHidden: {
     fr: 'Cette somme contient un montant qui n’est pas public : elle ne peut pas être publiée.',
     en: 'This sum includes an amount that is not public, so it cannot be published.',

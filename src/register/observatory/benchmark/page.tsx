@@ -12,11 +12,11 @@ import { FindingDrawing } from '../findings/model/card.component.tsx';
 import { noteText } from '../findings/model/shown.rules.ts';
 import { type Area, type Comparison, comparisonPath } from './comparison.rules.ts';
 import {
-  barsOf,
   isTooFew,
   labelOf,
   type Measure,
   measuresOf,
+  rankedBars,
   shareText,
   standingOf,
 } from './measures.rules.ts';
@@ -80,6 +80,7 @@ function List(props: ListProps): VNode {
     <section class="stack" aria-labelledby={`list-${list.key}`}>
       <h2 id={`list-${list.key}`}>{list.source.title}</h2>
       {!list.isPublic && <Notice kind="info" text={w.isPrivate} />}
+      {list.needsRecount && <Notice kind="info" text={w.needsRecount} />}
       {caveat && <p>{caveat[lang]}</p>}
       <div class="finding-cards">
         {measuresOf(comparison).map((measure) => (
@@ -120,13 +121,12 @@ function standingText(comparison: Comparison, measure: Measure, lang: Lang): str
 function MeasureCard({ comparison, peers, lang, measure }: ListProps & { measure: Measure }): VNode {
   const { own, list } = comparison;
   const areas = [own, ...peers];
-  const drawn = areas.filter((one) => !isTooFew(one, measure));
   const caveat = sumCaveat(comparison, areas, measure);
   return (
     <div class="finding">
       <h3 class="finding-sentence">{measure.name[lang]}</h3>
       <p>{standingText(comparison, measure, lang)}</p>
-      <FindingDrawing picture={{ kind: 'bars', items: barsOf(comparison, drawn, measure) }} lang={lang} />
+      <FindingDrawing picture={{ kind: 'bars', items: rankedBars(comparison, areas, measure) }} lang={lang} />
       {caveat && <p class="finding-caveat">{caveat[lang]}</p>}
       {list.isPublic && list.hiddenPeriods.includes(measure.period ?? '') && (
         <p class="finding-caveat">{comparisonWords.hasHidden[lang]}</p>

@@ -2,22 +2,14 @@ import { sql } from 'kysely';
 import { cached } from '#journal/public.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { cacheKey, owned, type Reader, territoriesCached } from '#register/actors/core/territory.queries.ts';
-import { readFigures } from '#register/actors/figures/data/figures.queries.ts';
-import { type ActorFigures, raisedToDate } from '#register/actors/figures/data/figures.rules.ts';
 import type { ImportSource } from '#register/actors/model/import-plan.rules.ts';
 import { perimeterCodes } from '#register/actors/places/perimeter.queries.ts';
 import { findTerritory } from '#register/actors/places/territory-codes.rules.ts';
 import type { Finding } from '../findings/model/finding.rules.ts';
 import { type Benchmark, type Comparison, compare } from './comparison.rules.ts';
-import { type ListCounts, toDate } from './counts.rules.ts';
+import type { ListCounts } from './counts.rules.ts';
 import { findingsOf } from './findings.rules.ts';
-
-/** An amount of a list's sums that is about an organisation of the directory. */
-export interface CitedAmount {
-  readonly actor: string;
-  readonly period: string;
-  readonly cents: number;
-}
+import { hiddenPeriods, hidingActors } from './hidden.queries.ts';
 
 interface Row {
   readonly id: string;
@@ -27,6 +19,8 @@ interface Row {
   readonly source: ImportSource;
   readonly isPublic: boolean;
   readonly counts: ListCounts | null;
+  /** Several of its rows were about one organisation of the directory. */
+  readonly hasRepeats: boolean;
 }
 
 /** Whether this import, applied or not, has counts of the whole country. */
@@ -36,42 +30,12 @@ export async function hasBenchmark(db: ReadDb, importId: string): Promise<boolea
   return rows.length > 0;
 }
 
-function shows(figures: ActorFigures | undefined, { period, cents }: CitedAmount): boolean {
-  const total = figures?.facts[raisedToDate]?.content;
-  if (period === toDate) return total?.is === 'money' && Number(total.cents) === cents;
-  return (figures?.facts.round ?? [])
-    .flatMap((fact) => [fact.stated ?? fact, ...fact.repeats])
-    .some(({ date, euroCents }) => date.startsWith(period) && Number(euroCents) === cents);
-}
-
-/**
- * The periods whose sums hold an amount that its company's page does not show, where the company is team-only, is archived or has hidden figures.
- * Such a sum is withheld whole: published again without the amount, it would give it away.
- */
-async function hiddenPeriods(ctx: Reader, id: string): Promise<string[]> {
-  const { rows } = await sql<CitedAmount & { isUnlisted: boolean }>`
-    with hiding as (
-      select register.survivor(actor_id) as id from (
-        select actor_id from register.figure_choice where confidential
-        union select actor_id from register.company_fact where confidential and type = 'round'
-        union select actor_id from register.figure_visibility where confidential) as marked)
-    select a.id as actor, one.period, one.cents, a.visibility = 'team' or a.state = 'withdrawn' as "isUnlisted"
-    from register.benchmark as b, jsonb_to_recordset(b.amounts) as one (actor uuid, period text, cents float8)
-    join register.actor as a on a.id = register.survivor(one.actor)
-    where b.id = ${id}::uuid and (a.visibility = 'team' or a.state = 'withdrawn' or a.id in (select id from hiding))`.execute(
-    ctx.db,
-  );
-  if (rows.length === 0) return [];
-  const figures = await readFigures(ctx, 'public', [...new Set(rows.map(({ actor }) => actor))]);
-  const hidden = rows.filter((one) => one.isUnlisted || !shows(figures.get(one.actor), one));
-  return [...new Set(hidden.map(({ period }) => period))];
-}
-
 const dayOf = ({ source }: Row): string => source.published ?? source.readOn;
 
 async function readBenchmarks(ctx: Reader): Promise<Benchmark[]> {
   const { rows } = await sql<Row>`
     select b.id, b.replaces, b.source, b.is_public as "isPublic", b.counts,
+      exists (select from register.import_count where import_id = b.id and code = 'SAME_AS_LINE') as "hasRepeats",
       (select min(same.number)::text from register.import as one join register.import as same
           on (same.organisation_id, same.file_sha256) = (one.organisation_id, one.file_sha256)
           and same.sheet is not distinct from one.sheet and same.state in ('applied', 'undone')
@@ -82,6 +46,9 @@ async function readBenchmarks(ctx: Reader): Promise<Benchmark[]> {
   );
   const replaced = new Set(rows.flatMap(({ replaces }) => replaces));
   const current = rows.filter(({ id, counts }) => counts !== null && !replaced.has(id));
+  const hiding = current.some(({ isPublic, counts }) => isPublic && !counts?.invented)
+    ? await hidingActors(ctx)
+    : [];
   const lists: Benchmark[] = [];
   // A file that was imported twice is one list.
   for (const [key, imports] of Map.groupBy(current, ({ number }) => number ?? 'example')) {
@@ -95,7 +62,9 @@ async function readBenchmarks(ctx: Reader): Promise<Benchmark[]> {
     const earlier = before?.counts
       ? { day: dayOf(before), counts: before.counts, isPublic: before.isPublic }
       : null;
-    lists.push({ key, source, day, counts, isPublic, earlier, hiddenPeriods: await hiddenPeriods(ctx, id) });
+    const hidden = isPublic ? await hiddenPeriods(ctx, { id, counts }, hiding) : [];
+    const needsRecount = counts.spread === undefined && row.hasRepeats;
+    lists.push({ key, source, day, counts, isPublic, earlier, needsRecount, hiddenPeriods: hidden });
   }
   return lists;
 }

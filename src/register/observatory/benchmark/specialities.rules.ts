@@ -13,7 +13,11 @@ export interface TagShare {
 }
 
 const ratioMin = 1.5;
-const chanceMax = 0.001;
+
+/** Every tag is tried, so each is held to its part of one chance in twenty (Bonferroni), and at least to one in a thousand. */
+function chanceMax(tags: readonly Tag[]): number {
+  return Math.min(0.001, 0.05 / tags.length);
+}
 
 function logChoose(all: number, some: number): number {
   let sum = 0;
@@ -53,18 +57,20 @@ export function specialitiesOf(tags: readonly Tag[], own: Tally, country: Tally)
       ...one,
       chance: chanceOfAtLeast(one.count, own.companies, one.total, country.companies),
     }))
-    .filter(({ chance }) => chance < chanceMax)
+    .filter(({ chance }) => chance < chanceMax(tags))
     .sort((a, b) => a.chance - b.chance)
     .filter((one, at, all) => all.findIndex(({ tag }) => tag.family === one.tag.family) === at);
 }
 
 const rareMax = 3;
 
-/** The tags of which the territory has at most half its share, where that share would be five companies. The largest gaps first. */
+/** The tags of which the territory has at most half its share, where that share would be five companies and chance does not explain the gap. The largest gaps first. */
 export function rareTags(tags: readonly Tag[], own: Tally, country: Tally): TagShare[] {
   const expected = ({ total }: TagShare): number => (total * own.companies) / country.companies;
+  const chance = ({ count, total }: TagShare): number =>
+    chanceOfAtLeast(own.companies - count, own.companies, country.companies - total, country.companies);
   return tagShares(tags, own, country)
-    .filter((one) => one.ratio <= 0.5 && expected(one) >= taggedMin)
+    .filter((one) => one.ratio <= 0.5 && expected(one) >= taggedMin && chance(one) < chanceMax(tags))
     .sort((a, b) => expected(b) - b.count - (expected(a) - a.count))
     .slice(0, rareMax);
 }

@@ -41,6 +41,7 @@ export const levels = {
 
 export const benchmarkWords = {
   territory: { fr: 'Le territoire', en: 'The territory' },
+  unranked: { fr: 'hors classement', en: 'not ranked' },
   wholeList: { fr: 'Toute la liste', en: 'Whole list' },
   invented: {
     fr: 'Chiffres inventés pour l’exemple\u00a0: ils ne décrivent aucun lieu réel.',

@@ -14,7 +14,9 @@ import type { ActorFilters } from '#register/actors/model/filters.rules.ts';
 import { isAmongSectors, isOwnSector } from '#register/actors/model/subdomain.rules.ts';
 import { figuresByRank, sortableFigures } from '#register/actors/search/figure-filters.queries.ts';
 import { passingRows } from '#register/actors/search/passing-rows.queries.ts';
-import { type Band, isSupport, landscapeBands } from './landscape.rules.ts';
+import { readObservatory } from '../dashboards/observatory/queries.ts';
+import { leadingCount } from '../dashboards/observatory/rules.ts';
+import { type Band, landscapeBands } from './landscape.rules.ts';
 
 export interface LandscapeEntry extends ActorName {
   readonly isLarge: boolean;
@@ -33,25 +35,37 @@ export interface Landscape {
 }
 
 const entriesMax = 130;
-const fundedMax = 10;
 
-/** Champions first, then by public funds raised and headcount, then as they were. Closed organisations come last. */
+/** By id, in cents, the largest first: the companies whose funds the territory's figures and findings count. */
+async function countedFunds(ctx: Reader, day: string): Promise<Map<string, number>> {
+  const { companies } = (await readObservatory(ctx, day)).funding;
+  return new Map(companies.flatMap(({ id, cents }) => (cents === null ? [] : [[id, Number(cents)]])));
+}
+
+/** Of rows that `leadingFirst` sorted without champions, those that stand for them. */
+export async function bestFunded(ctx: Reader, rows: readonly ListedRow[], day: string): Promise<ListedRow[]> {
+  const funds = await countedFunds(ctx, day);
+  return rows.filter(({ id }) => funds.has(id)).slice(0, leadingCount(funds.size));
+}
+
+/** Champions first, then by the public funds that count for the territory and by headcount, then as they were. Closed organisations come last. */
 export async function leadingFirst(
   ctx: Reader,
   rows: readonly ListedRow[],
   first: readonly string[],
   day: string,
 ): Promise<ListedRow[]> {
-  const { raised, headcount } = await sortableFigures(ctx);
+  const { headcount } = await sortableFigures(ctx);
+  const funds = await countedFunds(ctx, day);
   const champions = new Set(first);
   const keyed = rows.map((row) => ({
     row,
     group: isClosedOn(row.activeUntil, day) ? 2 : Number(!champions.has(row.slug)),
-    euros: raised.get(row.rank) ?? -1,
+    cents: funds.get(row.id) ?? -1,
     people: headcount.get(row.rank) ?? -1,
   }));
   return keyed
-    .sort((a, b) => a.group - b.group || b.euros - a.euros || b.people - a.people)
+    .sort((a, b) => a.group - b.group || b.cents - a.cents || b.people - a.people)
     .map(({ row }) => row);
 }
 
@@ -71,14 +85,9 @@ const keptLandscape = keptByArguments(
     day: string,
   ): Promise<Landscape> => {
     const rows = await leadingFirst(ctx, await passingRows(ctx, filters), champions, day);
-    const [names, facts, { raised }] = [
-      await facetNames(ctx),
-      await figuresByRank(ctx),
-      await sortableFigures(ctx),
-    ];
-    const funded = rows
-      .filter((row) => !isSupport(row.kind) && raised.get(row.rank) && !isClosedOn(row.activeUntil, day))
-      .slice(0, Math.min(fundedMax, Math.ceil(rows.length / 14)));
+    const names = await facetNames(ctx);
+    const facts = await figuresByRank(ctx);
+    const funded = (await bestFunded(ctx, rows, day)).slice(0, Math.ceil(rows.length / 14));
     const large = new Set(champions.length > 0 ? champions : funded.map((row) => row.slug));
     const entryOf = ({ slug, name, rank, activeUntil }: ListedRow): LandscapeEntry => {
       const isClosed = isClosedOn(activeUntil, day);

@@ -1,6 +1,7 @@
 // The champions' share of the funds and of the jobs.
 import type { Said } from '#kit/base/i18n.ts';
 import { formatShortAmount } from '#kit/base/money.ts';
+import { leadingCount } from '../dashboards/observatory/rules.ts';
 import {
   type Counted,
   directoryNote,
@@ -61,7 +62,7 @@ function split(companies: readonly CompanyValue[], hasSelection: boolean): [numb
       known(companies.filter((one) => !one.isChampion)),
     ];
   const all = known(companies).sort((a, b) => b - a);
-  const count = [10, 5].find((size) => 2 * size <= all.length) ?? 0;
+  const count = 2 * leadingCount(all.length) <= all.length ? leadingCount(all.length) : 0;
   return [all.slice(0, count), all.slice(count)];
 }
 

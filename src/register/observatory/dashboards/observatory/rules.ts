@@ -189,6 +189,11 @@ function median(values: readonly number[]): number | null {
   return low === undefined || high === undefined ? null : (low + high) / 2;
 }
 
+/** How many companies stand for the champions until a selection is published: ten, or five if fewer than twenty have the figure. */
+export function leadingCount(known: number): number {
+  return known >= 20 ? 10 : 5;
+}
+
 function fundingOf(funded: readonly FundedCompany[]): Funding {
   const companies = funded.toSorted((a, b) => Number(b.cents) - Number(a.cents));
   const amounts = companies.flatMap(({ cents }) => cents ?? []);
