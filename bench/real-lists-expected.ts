@@ -34,7 +34,7 @@ const layouts: readonly Layout[] = [
     name: 'company',
     town: 'hq',
     sector: 'sectors',
-    answers: { u5: '6', m5: 'EUR', monthsYear: '2025', smallRounds: 'keep' },
+    answers: { u5: '6', m5: 'EUR', monthsYear: '2025', monthsRestart: 'no', smallRounds: 'keep' },
   },
   { file: 'levees_de_fonds.csv', name: 'name', sector: 'sector', delimiter: ';' },
 ];

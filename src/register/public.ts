@@ -140,6 +140,12 @@ export {
 } from './actors/figures/data/shared-fact.rules.ts';
 export type { Stage } from './actors/figures/data/stage.rules.ts';
 export {
+  aidNote,
+  statedNote,
+  statedTotalCaveat,
+  statedWords,
+} from './actors/figures/data/stated-total.rules.ts';
+export {
   currentFact,
   isStale,
   latestFact,
@@ -372,6 +378,7 @@ export { fundingOf } from './observatory/dashboards/funding.rules.ts';
 export { keyTotals } from './observatory/dashboards/key-totals.queries.ts';
 export { readObservatory } from './observatory/dashboards/observatory/queries.ts';
 export { observatoryPath } from './observatory/dashboards/observatory/rules.ts';
+export { unrecordedOutcomes } from './observatory/dashboards/observatory/unrecorded.queries.ts';
 export { countedCompaniesPath, territoryTotalPath } from './observatory/dashboards/request.rules.ts';
 export { publicSupportLinks } from './observatory/dashboards/support-links.queries.ts';
 export { listedTerms, localTerms } from './observatory/dashboards/terms.queries.ts';
@@ -382,7 +389,6 @@ export {
   type RegisterYear,
   registerYear,
 } from './observatory/dashboards/year.queries.ts';
-export { statedTotalCaveat } from './observatory/findings/champions.rules.ts';
 export { findingsPath, publicFindingPath } from './observatory/findings/kept.rules.ts';
 export { type Finding, inBoth, sentenceOf } from './observatory/findings/model/finding.rules.ts';
 export {

@@ -68,8 +68,13 @@ export async function checkColumns(
   fields: Readonly<Record<string, string>> = {},
 ): Promise<SeenPage> {
   const form = columns.form('Aperçu');
+  // A default type that is chosen here may raise these questions, whose suggestions are accepted.
+  const later = { largeCompanies: 'yes', oldCompanies: 'yes' };
   // Without `choicesSeen`, one page can be sent several times.
-  return visitor.navigate(form.action, new URLSearchParams({ ...form.fields, choicesSeen: '', ...fields }));
+  return visitor.navigate(
+    form.action,
+    new URLSearchParams({ ...later, ...form.fields, choicesSeen: '', ...fields }),
+  );
 }
 
 /** The page of the difference of a list, its columns taken as they are proposed; those of no known kind are companies, days come first, no row is left out for its town, and it replaces no list. */
@@ -90,6 +95,8 @@ export async function judgeList(
     outside: 'keep',
     noTown: 'local',
     academicNames: 'no',
+    largeCompanies: 'no',
+    oldCompanies: 'no',
     replaces: 'none',
   });
 }

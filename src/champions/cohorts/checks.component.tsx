@@ -41,6 +41,8 @@ function lineOf(check: Check, slug: string, back: string, lang: Lang): Line {
         path: `/acteurs/${slug}/valeurs/${check.field}`,
         fix: w.seeSources,
       };
+    case 'saidEnded':
+      return { text: w.saidEnded, path: `/acteurs/${slug}/modifier`, fix: w.editClosing };
     case 'notLocal':
       return { text: w.notLocal, path: `/acteurs/${slug}/modifier`, fix: w.editTown };
     case 'oldFigure':

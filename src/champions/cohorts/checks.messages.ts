@@ -19,6 +19,11 @@ export const checkWords = {
     fr: 'Elle n’est pas connue comme basée dans le territoire.',
     en: 'It is not known to be based in the territory.',
   },
+  saidEnded: {
+    fr: 'Une liste la dit fermée, en faillite ou rachetée.',
+    en: 'A list says that it is closed, bankrupt or bought.',
+  },
+  editClosing: { fr: 'Vérifier sa fin d’activité', en: 'Check its closing date' },
   editTown: { fr: 'Vérifier sa commune', en: 'Check its town' },
   round: {
     fr: (year: number) => `Dernière levée connue en ${year}.`,

@@ -12,19 +12,23 @@ import {
   readPresentations,
   readStandings,
   selectableAmong,
+  unrecordedOutcomes,
 } from '#register/public.ts';
 import type { Owner } from '../core/cohort.rules.ts';
 import { type Check, missingHeadcount, oldFigures } from './checks.rules.ts';
 
 type Found = readonly [actorId: string, check: Check];
 
-/** Whether each is one company, and one of this territory. */
+/** Whether each is one company, of this territory, and still in business. */
 async function identityChecks(ctx: Ctx, companies: readonly ListedCompany[], lang: Lang): Promise<Found[]> {
   const { open, later } = (await listDuplicates(ctx)).byVerdict;
   const ids = companies.map((one) => one.id);
   const places = await otherPlaces(ctx, ids, lang);
   const standings = await readStandings(ctx, ids);
-  const found: Found[] = [];
+  const ended = new Set((await unrecordedOutcomes(ctx)).ids);
+  const found = companies.flatMap(({ id, activeUntil }): Found[] =>
+    ended.has(id) && !activeUntil ? [[id, { kind: 'saidEnded' }]] : [],
+  );
   for (const { a, b } of [...open, ...later]) {
     if (places.has(a.id)) found.push([a.id, { kind: 'duplicate', slug: b.slug, name: b.name }]);
     if (places.has(b.id)) found.push([b.id, { kind: 'duplicate', slug: a.slug, name: a.name }]);

@@ -8,7 +8,7 @@ import {
 
 /** Something to look at before a company is put forward. None prevents a publication. */
 export type Check =
-  | { readonly kind: PresentationGap | 'notLocal' | 'noHeadcount' }
+  | { readonly kind: PresentationGap | 'notLocal' | 'saidEnded' | 'noHeadcount' }
   | { readonly kind: 'duplicate'; readonly slug: string; readonly name: string }
   | { readonly kind: 'elsewhere'; readonly field: string; readonly name: string }
   | { readonly kind: 'oldFigure'; readonly type: HeadlineType; readonly year: number };

@@ -11,6 +11,7 @@ import {
   isHeadline,
   quantityText,
   sourceName,
+  statedWords,
   type YearTotal,
   yearText,
 } from '#register/public.ts';
@@ -31,7 +32,7 @@ export function CohortTotals({ lang, cohort, showcase: { totals } }: Props): VNo
         <a href="#entreprises">{cohort.callPath ? w.winners : isTeamChoice(cohort) ? w.picked : examined}</a>
       </li>
       {headlineTypes.map((type) => {
-        const { total, companies, year, firstYear, growth, isMinimum } = totals[type];
+        const { total, companies, year, firstYear, growth, isMinimum, hasStated } = totals[type];
         if (total === null || !isHeadline(type, { known: companies, companies: cohort.selected }))
           return null;
         return (
@@ -53,6 +54,7 @@ export function CohortTotals({ lang, cohort, showcase: { totals } }: Props): VNo
               {w.knownFor(companies, cohort.selected)}
               {isMinimum && (type === 'headcount' ? w.bracket : w.missingAmount)}
               {type === 'headcount' && `, ${w.allSites}`}
+              {hasStated && `, ${statedWords.some[lang]}`}
             </a>
           </li>
         );

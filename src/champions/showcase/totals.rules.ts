@@ -26,6 +26,7 @@ interface Total {
   readonly growth: number | null;
   /** Some amounts are not known in euros, or some headcounts are brackets. */
   readonly isMinimum: boolean;
+  readonly hasStated?: boolean;
 }
 
 export interface CohortTotal extends Total {
@@ -72,7 +73,10 @@ function measured(champions: readonly Champion[], day: string): ReturnType<typeo
 function funds(champions: readonly Champion[], day: string): Total {
   const [raised] = measured(champions, day).funds.values();
   const isMinimum = champions.some((one) => one.headlines.round.isMinimum);
-  return raised ? { ...noTotal, total: raised.cents, companies: raised.known, isMinimum } : noTotal;
+  const hasStated = champions.some((one) => one.headlines.round.stated);
+  return raised
+    ? { ...noTotal, total: raised.cents, companies: raised.known, isMinimum, ...(hasStated && { hasStated }) }
+    : noTotal;
 }
 
 function headcount(champions: readonly Champion[], day: string): Total {

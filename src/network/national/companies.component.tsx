@@ -3,7 +3,7 @@ import { inLang, type Lang, untranslated } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { holderPath } from '#proof/public.ts';
 import { Logo, Marked } from '#register/parts.tsx';
-import { type Domain, domains } from '#register/public.ts';
+import { type Domain, domains, statedWords } from '#register/public.ts';
 import { networkPath, siteLink } from '../model/member.rules.ts';
 import { measureNames, valueText, yearSpan } from '../model/messages.ts';
 import { listedTotalRaised, minimumJobs } from '../model/totals.rules.ts';
@@ -102,7 +102,7 @@ export function ChampionCard({ lang, company, year, query = '' }: CardProps): VN
       text: (jobs.isLowerBound ? '≥\u00a0' : '') + valueText('jobs', jobs.value, lang),
     },
     raised !== null && {
-      name: measureNames.raised[lang] + span,
+      name: main.details?.totalRaised ? statedWords.label[lang] : measureNames.raised[lang] + span,
       text: valueText('raised', raised, lang),
     },
   ].filter((one) => !!one);

@@ -5,6 +5,7 @@ import type { Choices, ImportTarget } from '#kit/imports/target.ts';
 import type { SheetHead } from '#kit/tables/read-sheets.ts';
 import { fieldOfHeading, headingKey } from '#register/actors/model/import-fields.rules.ts';
 import { duesQuestionPrefix } from './dues/columns.rules.ts';
+import { monthsRestartField } from './facts/month-order.rules.ts';
 import { smallRoundsField } from './facts/small-rounds.rules.ts';
 import { factsTarget } from './facts-target.rules.ts';
 import { perimeterFields } from './perimeter/questions.rules.ts';
@@ -61,9 +62,14 @@ export function proposeChoices<Earlier extends Choices & { readonly isSameSource
     Object.entries(followed)
       .filter(
         ([name]) =>
-          ![replacesField, versionsField, correctedField, laterRefusalsField, smallRoundsField].includes(
-            name,
-          ),
+          ![
+            replacesField,
+            versionsField,
+            correctedField,
+            laterRefusalsField,
+            smallRoundsField,
+            monthsRestartField,
+          ].includes(name),
       )
       .filter(([name, answer]) => name !== 'visibility' || (isSameList && answer !== 'public'))
       .filter(([name]) => !name.startsWith(duesQuestionPrefix))

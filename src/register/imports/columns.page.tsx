@@ -27,6 +27,7 @@ import { inclusionContent, inclusionReasons } from '#register/actors/model/inclu
 import { perimeterCodes } from '#register/actors/places/perimeter.queries.ts';
 import { importWords } from '#register/actors/sources/messages.ts';
 import { takeImportTurn } from './batches/job.page.ts';
+import { askAidInTotals } from './changes/aid-in-totals.rules.ts';
 import { askLaterRefusals } from './changes/mail-refusals.queries.ts';
 import { isPublicFile, withOwnSlugsOnly, withPublicSources } from './changes/other-site.rules.ts';
 import { faultsOf } from './choice-faults.messages.ts';
@@ -42,7 +43,8 @@ import { askAboutFacts } from './facts-questions.rules.ts';
 import { factsTarget } from './facts-target.rules.ts';
 import { FileNotes, SameFile } from './file-notes.component.tsx';
 import { withoutGain } from './headline/rules.ts';
-import { acquisitionNotes, askWhoCounts } from './kinds/questions.rules.ts';
+import { askDefaultKind } from './kinds/default-kind.rules.ts';
+import { askWhoCounts } from './kinds/questions.rules.ts';
 import { importCrumbs, importsPath, ownImport } from './layout.page.tsx';
 import { askLinkTargets, proposeLinks } from './links/questions.page.ts';
 import { finalColumns, withLeftOver, withPrivateColumns } from './new-columns.rules.ts';
@@ -135,6 +137,8 @@ async function reviewList(
   if (!facts) {
     await askWhoCounts(review);
     await askSmallRounds(review);
+    await askDefaultKind(review);
+    await askAidInTotals(review);
     askLinkTargets(review);
   }
   await askVisibility(review, citesPublicSource(one.source));
@@ -264,7 +268,10 @@ function unseenFaults({ questions }: Review): ChoiceFault[] {
   return questions.asked
     .filter(
       ({ name, isSuggested }) =>
-        isSuggested && /^(?:kind$|tags$|year-|dues-|linkTargets-|visibility)/.test(name),
+        isSuggested &&
+        /^(?:kind$|tags$|year-|dues-|linkTargets-|visibility|(?:large|old)Companies$|\w+InTotals$)/.test(
+          name,
+        ),
     )
     .map(({ name }) => questionFault(name));
 }
@@ -376,7 +383,7 @@ async function draw(
   const other = view.target === factsTarget ? actors : factsTarget;
   const otherQuery = new URLSearchParams({ contenu: other.name, feuille: view.sheet.name });
   if (view.choices.answers['confidential']) otherQuery.set('confidentiel', 'yes');
-  const notes = [...privateAmountNotes(view), ...(view.target === factsTarget ? [] : acquisitionNotes(view))];
+  const notes = privateAmountNotes(view);
   return choicesPage(visit, {
     kicker: `${i.number(one.number)}, ${one.source.title}`,
     crumbs: importCrumbs(visit, { path: `${importsPath}/${one.id}`, label: i.number(one.number) }),

@@ -207,7 +207,7 @@ export async function askAboutFacts(
 ): Promise<Review & { readonly companies: NewCompanyCounts }> {
   const { sheet, choices, questions } = review;
   const factType = askType(review);
-  const year = isYearly(factType as FactType) ? {} : askYear(review, thisYear);
+  const year = isYearly(factType as FactType) ? {} : await askYear(review, thisYear);
   const answers = { ...choices.answers, ...year, factType };
   if (factsQuestions(sheet, { ...choices, answers }).undisclosed)
     questions.ask({

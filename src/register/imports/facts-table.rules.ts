@@ -23,6 +23,7 @@ import {
 import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
 import type { NotLocalCode } from '#register/actors/model/import-row.rules.ts';
 import { namesBuyers } from './facts/acquisitions.rules.ts';
+import { type MonthRestarts, monthRestarts, monthsRestartField } from './facts/month-order.rules.ts';
 import { isProfileField } from './facts/profile-fields.rules.ts';
 import { withoutSmallAmount } from './facts/small-rounds.rules.ts';
 import {
@@ -108,6 +109,8 @@ export interface FactsLayout {
   readonly hidesAccounts?: boolean;
   /** The year of the dates that have none. */
   readonly year?: string | undefined;
+  /** Set if that year is only the first rows'. */
+  readonly restarts?: MonthRestarts | undefined;
   readonly dateOrder?: ColumnChoice['dateOrder'];
 }
 
@@ -399,6 +402,7 @@ export async function factsTable(
     ...(choices.answers['accounts'] === 'confidential' && { hidesAccounts: true }),
     listsAcquisitions: namesBuyers(choices.columns),
     year: choices.answers[monthsYearField],
+    restarts: choices.answers[monthsRestartField] === 'yes' ? await monthRestarts(choices, all) : undefined,
     dateOrder: choices.columns.find((one) => one.field === 'date')?.dateOrder,
   };
 }

@@ -198,7 +198,8 @@ const typesAndKinds: Vocabulary = {
   knows: (text) => readTypeOrKind(text) !== null || saysNothing(text),
 };
 const roundWords = /\b(?:bridge|venture|vc|equity|series?|seed|round|levee|augmentation de capital)\b/;
-const notRoundWords = /\b(?:non equity|product crowdfunding|coin offering|spinout|spac|support program)\b/;
+const notRoundWords =
+  /\b(?:non equity|product crowdfunding|coin offering|spinout|spac|support program|bankruptcy|faillite|liquidation)\b/;
 const investmentWords =
   /\b(?:strategi\w+|corporate|private placement|placement prive|early stage|extension)\b/;
 

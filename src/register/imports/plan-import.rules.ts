@@ -41,7 +41,7 @@ import { inRowBatches } from './batches/limits.rules.ts';
 import { addressRemarks, type ListRow, type RowList } from './batches/row-list.rules.ts';
 import { withBetterKept } from './identity/better-values.rules.ts';
 import { countryOf, identityRemarks, soughtOfRow, withTrustedTown } from './identity/remarks.rules.ts';
-import { namesAcademic } from './kinds/words.rules.ts';
+import { defaultKindOf } from './kinds/default-kind.rules.ts';
 import { LinkTargets } from './links/targets.rules.ts';
 import { leftOutAs } from './perimeter/side.rules.ts';
 import type { GivenLink, GivenValue, ReadRow } from './read-row.rules.ts';
@@ -499,11 +499,11 @@ function originOf(source: ImportTerms['source']) {
  */
 function valuesOf(row: ReadRow, creates: MatchedRow['creates'], terms: ImportTerms): readonly GivenValue[] {
   const says = (field: ActorField) => row.values.some((one) => one.field === field);
-  const kind = creates === 'no' || says('kind') ? null : terms.defaultKind;
+  const kind =
+    creates === 'no' || says('kind') ? null : defaultKindOf(row.cells, terms.columns, terms.defaultKind);
   const inclusion = says('inclusion') ? null : terms.defaultInclusion;
   const added: GivenValue[] = [];
-  const isAcademic = terms.columns.some((one) => one.findsAcademics) && namesAcademic(row.name);
-  if (kind !== null) added.push({ field: 'kind', content: isAcademic ? 'academic' : kind });
+  if (kind !== null) added.push({ field: 'kind', content: kind });
   if (inclusion !== null) added.push({ field: 'inclusion', content: inclusion });
   return [...row.values, ...added];
 }

@@ -13,7 +13,7 @@ import { askNotation } from '#kit/imports/doubts.ts';
 import type { Ask } from '#kit/imports/questions.ts';
 import type { Review } from '#kit/imports/review.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
-import { type ChosenRows, cellWriter, rowFilter } from '#kit/imports/rows.ts';
+import { type ChosenRows, rowFilter } from '#kit/imports/rows.ts';
 import { type Choices, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import { reportProgress } from '#kit/jobs/progress.ts';
 import { importPermissions } from '#register/actors/core/permissions.ts';
@@ -28,11 +28,13 @@ import { keepPlan } from './batches/kept-plan.actions.ts';
 import { storeRows } from './batches/stored-rows.actions.ts';
 import { keepBenchmark } from './benchmark/actions.ts';
 import { countList } from './benchmark/rules.ts';
+import { listCellWriter, withAidNote } from './changes/aid-in-totals.rules.ts';
 import { actorsTargetOf, rowsOfFile, storeChoices } from './choices.actions.ts';
 import { asText, withUnits } from './column-values.rules.ts';
 import { withoutSmallAmount } from './facts/small-rounds.rules.ts';
 import { listGain } from './headline/queries.ts';
 import { withGain } from './headline/rules.ts';
+import { withKindAnswers } from './kinds/default-kind.rules.ts';
 import { withWhoCounts } from './kinds/questions.rules.ts';
 import { withLinkTargets } from './links/columns.rules.ts';
 import { chosenLocalRows } from './perimeter/questions.rules.ts';
@@ -64,7 +66,9 @@ export function plannedColumns(target: ImportTarget, choices: Choices, all: Chos
   const mapped = withVisibility(mappedColumns(choices), { target, choices, rows: all }).map((column) =>
     column.field === 'name' ? { ...column, ...ofNewRows } : withHeadcountNote(target, column),
   );
-  const counted = mapped.map((column) => withWhoCounts(withLinkTargets(column, choices), choices, all));
+  const counted = mapped
+    .map((column) => withWhoCounts(withLinkTargets(column, choices), choices, all))
+    .map((column) => withAidNote(choices, withKindAnswers(target, choices, column)));
   return withUnits(withListingHosts(withUsualLanguage(counted, all), all), all, nameOf);
 }
 
@@ -78,7 +82,7 @@ function writtenRows(
   { target, choices }: Pick<Review, 'target' | 'choices'>,
   columns: readonly MappedColumn[],
 ): LazySequence<ChosenRow> {
-  const write = cellWriter(target, choices);
+  const write = listCellWriter(target, choices);
   return rows.map((row) => asText(withoutSmallAmount(choices, write(row)), columns));
 }
 

@@ -123,12 +123,12 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
     en: 'already in the public directory, and stays there: change its visibility in the table',
   },
   LISTED_HAS_CLOSED: {
-    fr: 'déjà dans l’annuaire et fermée selon le fichier, qui ne donne pas la date',
-    en: 'already in the directory, and closed according to the file, which gives no date',
+    fr: 'déjà dans l’annuaire, et fermée ou rachetée selon le fichier, qui ne donne pas la date',
+    en: 'already in the directory, and closed or bought according to the file, which gives no date',
   },
   HAS_CLOSED: {
-    fr: 'fermée selon le fichier ; si elle est dans l’annuaire, saisissez-y sa fin d’activité',
-    en: 'closed according to the file; if it is in the directory, enter its closing date there',
+    fr: 'fermée ou rachetée selon le fichier ; si elle est dans l’annuaire, saisissez-y sa fin d’activité',
+    en: 'closed or bought according to the file; if it is in the directory, enter its closing date there',
   },
   ROW_HIDDEN: {
     fr: 'la ligne est masquée ou filtrée dans le classeur',

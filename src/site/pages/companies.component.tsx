@@ -8,6 +8,7 @@ import { ClosedTag, Logo } from '#register/parts.tsx';
 import {
   type Actor,
   actorLogos,
+  aidNote,
   type FactsByType,
   type Finding,
   factKinds,
@@ -171,6 +172,7 @@ async function companyCards({ visit, companies, first }: CardsProps): Promise<VN
                   <div key={one.type}>
                     <dt>
                       {headlineText(one, lang).label} {one.type !== 'round' && one.facts[0]?.date}
+                      {one.aidCents ? `(${aidNote(one, lang)})` : null}
                     </dt>
                     <dd>{headlineText(one, lang).value}</dd>
                   </div>

@@ -1,6 +1,6 @@
 import type { Champion } from '#champions/public.ts';
 import type { Lang } from '#kit/base/i18n.ts';
-import { headlineText, statedTotalCaveat } from '#register/public.ts';
+import { aidNote, headlineText, statedTotalCaveat } from '#register/public.ts';
 
 /** Its public funds raised and headcount, where they are known. */
 export function championFigures(
@@ -16,10 +16,15 @@ export function championFigures(
 
 /** Empty unless a source stated the total of one of them. */
 export function statedCaveat(champions: readonly Champion[], lang: Lang): string {
-  return champions.some(({ headlines }) => headlines.round.stated) ? statedTotalCaveat[lang] : '';
+  if (!champions.some(({ headlines }) => headlines.round.stated)) return '';
+  const named = champions
+    .filter(({ headlines }) => headlines.round.aidCents)
+    .map(({ name, headlines }) => `${name} (${aidNote(headlines.round, lang)})`);
+  return [statedTotalCaveat[lang], named.length > 0 && `${named.join(', ')}.`].filter(Boolean).join(' ');
 }
 
 /** A finding on the same funds may give it already. */
 export function withCaveat(text: string, caveat: string): string {
-  return text.includes(caveat) ? text : `${text} ${caveat}`.trim();
+  const rest = text.includes(statedTotalCaveat.fr) ? caveat.replace(statedTotalCaveat.fr, '').trim() : caveat;
+  return text.includes(caveat) ? text : `${text} ${rest}`.trim();
 }

@@ -20,6 +20,7 @@ import {
 } from '../figures/data/fact.rules.ts';
 import { raisedToDate } from '../figures/data/figures.rules.ts';
 import { latestHeadcount } from '../figures/data/latest-headcount.rules.ts';
+import { statedNote } from '../figures/data/stated-total.rules.ts';
 import {
   type FactTotal,
   isStale,
@@ -94,6 +95,7 @@ export function Total({
 }): VNode {
   const w = inLang(factWords, lang);
   const left = [
+    statedNote(total, lang),
     total.undisclosed > 0 && w.undisclosed(total.undisclosed),
     total.foreign > 0 && w.foreign(total.foreign),
   ];

@@ -320,8 +320,8 @@ export const statedTotalWords = {
     en: 'Some companies have a total raised stated for the year of their round, or lower than that round. Does that total include it?',
   },
   fileHint: {
-    fr: 'Sans réponse, ces levées ne s’ajoutent pas à ces totaux, et vous pourrez répondre pour chacune dans « Doublons à vérifier ».',
-    en: 'Without an answer, these rounds are not added to these totals, and you can answer for each one under “Duplicates to check”.',
+    fr: 'Sans réponse, ces levées ne s’ajoutent pas à ces totaux, qui deviennent des minimums. Vous pourrez répondre pour chacune dans « Doublons à vérifier ».',
+    en: 'Without an answer, these rounds are not added to these totals, which become minimums. You can answer for each one under “Duplicates to check”.',
   },
   yes: { fr: 'Oui : ne pas l’y ajouter', en: 'Yes: do not add it' },
   no: { fr: 'Non : l’ajouter à ce total', en: 'No: add it to that total' },

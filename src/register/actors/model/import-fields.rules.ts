@@ -476,13 +476,17 @@ export interface MappedColumn {
   readonly localRows?: LocalRows;
   /** Set on the column of names: a new organisation without a kind is a school or a laboratory if its name says so. */
   readonly findsAcademics?: boolean;
+  /** Set on the columns of headcounts: such an organisation is a large company if they all say so. */
+  readonly findsLarge?: boolean;
+  /** Set on the column of founding dates: such an organisation is no startup if it is too old. */
+  readonly findsOld?: boolean;
   /** Set on a column of links if it was asked: the kind of the unlisted organisations to create, if any, and the columns of their acronyms and identifiers. */
   readonly linkTargets?: {
     readonly kind: Kind | null;
     readonly acronymsAt?: number | undefined;
     readonly identifiersAt?: number | undefined;
   };
-  /** The values, in plain words, which say that an organisation has closed. */
+  /** The values, in plain words, which say that an organisation has closed, or was bought and no longer counts. */
   readonly closedValues?: readonly string[];
   /** Set on the column of names if it was asked: the ids of this list's earlier versions, the last first. */
   readonly replaces?: readonly string[];

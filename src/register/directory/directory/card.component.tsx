@@ -10,6 +10,7 @@ import { listWords } from '#register/actors/core/messages.ts';
 import { type FactsByType, roundKinds } from '#register/actors/figures/data/fact.rules.ts';
 import { factText } from '#register/actors/figures/data/fact-text.rules.ts';
 import type { Stage } from '#register/actors/figures/data/stage.rules.ts';
+import { statedNote } from '#register/actors/figures/data/stated-total.rules.ts';
 import { latestOf } from '#register/actors/figures/data/summary.rules.ts';
 import { Logo } from '#register/actors/logos/logo.component.tsx';
 import type { StoredLogo } from '#register/actors/logos/rules.ts';
@@ -125,6 +126,7 @@ function CardFigures({ lang, facts }: FiguresProps): VNode | null {
             {formatShortAmount(raised.euroCents, lang)}
           </strong>{' '}
           {w.raisedAfter}
+          {raised.stated && ` (${statedNote(raised, lang)})`}
         </span>
       )}{' '}
       {headcount && people !== null && (

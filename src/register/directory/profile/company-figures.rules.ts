@@ -10,13 +10,10 @@ import {
   lacksAmount,
 } from '#register/actors/figures/data/fact.rules.ts';
 import { factText, undisclosed } from '#register/actors/figures/data/fact-text.rules.ts';
-import {
-  type FactsWithWords,
-  type Figure,
-  raisedToDate,
-} from '#register/actors/figures/data/figures.rules.ts';
+import type { FactsWithWords, Figure } from '#register/actors/figures/data/figures.rules.ts';
 import { latestHeadcount } from '#register/actors/figures/data/latest-headcount.rules.ts';
-import { isStale, latestFact, totalOf, totalRaised } from '#register/actors/figures/data/summary.rules.ts';
+import { statedNote, statedWords } from '#register/actors/figures/data/stated-total.rules.ts';
+import { isStale, latestFact, totalRaised } from '#register/actors/figures/data/summary.rules.ts';
 
 /** What a profile, the showcase and its PDF say first of a company. */
 export const headlineTypes = ['round', 'turnover', 'headcount'] as const;
@@ -34,11 +31,6 @@ export const headlineWords = {
   rounds: {
     fr: (count: number) => (count === 1 ? '1 levée publiée' : `${count} levées publiées`),
     en: (count: number) => (count === 1 ? '1 published round' : `${count} published rounds`),
-  },
-  statedTotal: { fr: 'total déclaré', en: 'stated total' },
-  statedAndLater: {
-    fr: (amount: string) => `total déclaré de ${amount} et levées ultérieures`,
-    en: (amount: string) => `stated total of ${amount} plus later rounds`,
   },
   yearTotals: {
     fr: (count: number) => (count === 1 ? '1 total annuel' : `${count} totaux annuels`),
@@ -78,7 +70,9 @@ export interface Headline {
   readonly stale: boolean;
   /** A total raised to date, where it gives more than the rounds. */
   readonly stated?: Figure;
-  /** The funds raised lack a round whose amount is not known in euros. */
+  /** The known grants and loans that it may include. */
+  readonly aidCents?: bigint | null;
+  /** The funds raised lack a round whose amount is not known in euros, or one that a stated total may leave out. */
   readonly isMinimum?: boolean;
 }
 
@@ -86,10 +80,9 @@ export interface Headline {
 export function headlineOf(all: FactsWithWords, type: HeadlineType, day: string): Headline {
   if (type === 'round') {
     const facts = all.round.filter((one) => earliestDay(one.date) <= day);
-    const { euroCents: quantity, undisclosed, foreign } = totalRaised(all, day);
-    const stated = quantity !== totalOf(facts).euroCents && all[raisedToDate];
+    const { euroCents: quantity, isComplete, stated, aidCents = null } = totalRaised(all, day);
     const headline = { type, facts, basis: facts, quantity, growth: null, stale: false };
-    return { ...headline, isMinimum: undisclosed + foreign > 0, ...(stated && { stated }) };
+    return { ...headline, isMinimum: !isComplete && facts.length > 0, ...(stated && { stated, aidCents }) };
   }
   const latest = type === 'headcount' ? latestHeadcount(all, day) : latestFact(all, type, day);
   if (latest === null) return { type, facts: [], basis: [], quantity: null, growth: null, stale: false };
@@ -110,7 +103,7 @@ export interface HeadlineText {
 }
 
 export function headlineText(
-  { type, facts, quantity, growth, stale, stated, isMinimum }: Headline,
+  { type, facts, quantity, growth, stale, stated, aidCents, isMinimum }: Headline,
   lang: Lang,
 ): HeadlineText {
   const w = inLang(headlineWords, lang);
@@ -118,13 +111,10 @@ export function headlineText(
   const atLeast = (isMinimum ?? facts.some(lacksAmount)) ? '≥\u00a0' : '';
   if (stated && quantity !== null)
     return {
-      label: w[type],
+      label: statedWords.label[lang],
       value: atLeast + formatShortAmount(quantity, lang),
       growth: null,
-      note:
-        stated.content.is === 'money' && stated.content.cents < quantity
-          ? w.statedAndLater(formatShortAmount(stated.content.cents, lang))
-          : w.statedTotal,
+      note: statedNote({ euroCents: quantity, stated, aidCents }, lang),
     };
   if (!last) return { label: w[type], value: null, growth: null, note: '' };
   const totals = facts.filter(isYearTotal).length;

@@ -1,4 +1,5 @@
 // Reads the facts that each row of a file gives.
+
 import { splitCurrency } from '#kit/base/currency.ts';
 import { type DecimalMark, decimalMarkOf } from '#kit/base/decimal.ts';
 import { withPauses } from '#kit/base/sequence.ts';
@@ -32,6 +33,7 @@ import {
 } from '../facts-table.rules.ts';
 import { type Cell, companyOfRow, type Directory } from './find-company.rules.ts';
 import { type FactFileFault, LeftOut, type RowFaultCode } from './left-out.rules.ts';
+import { yearAtLine } from './month-order.rules.ts';
 
 export interface FileFact {
   readonly line: number;
@@ -178,7 +180,9 @@ async function rowReader(
   return ({ line, cells, separate, notLocal, place }) => {
     const facts: ReadFact[] = [];
     const faults: FactFileFault[] = [];
-    const year = cells.find((text, at) => text !== '' && columns[at]?.name === 'year') ?? table.year ?? '';
+    const year =
+      cells.find((text, at) => text !== '' && columns[at]?.name === 'year') ??
+      yearAtLine(table.year, table.restarts, line);
     const cell: Cell = (name) => (name === 'year' ? year : (cells[places.get(name) ?? -1] ?? ''));
     const company = cell('company') || cell('slug') || cell('siren') || cell('website') || cell('email');
     const fail = (code: RowFaultCode, at = -1): void => {

@@ -1,8 +1,10 @@
+import type { Said } from '#kit/base/i18n.ts';
 import { lacksYear } from '#kit/dates/parse-date.ts';
 import { yearOfTitles, yearsOfHeading } from '#kit/imports/periods.ts';
 import type { Review } from '#kit/imports/review.ts';
 import { textsAround } from '#kit/imports/units.ts';
 import { monthsYearField } from '../facts-table.rules.ts';
+import { monthRestarts, monthsRestartField } from './month-order.rules.ts';
 
 const words = {
   year: { fr: 'De quelle année sont ces opérations ?', en: 'In which year did these deals take place?' },
@@ -14,16 +16,28 @@ const words = {
     fr: 'Année inconnue : ne pas importer ces lignes',
     en: 'Year unknown: do not import these rows',
   },
+  restart: (line: string): Said => ({
+    fr: `Les mois recommencent à la ligne ${line}. L’année change-t-elle ?`,
+    en: `The months start again at line ${line}. Does the year change?`,
+  }),
+  otherYear: {
+    fr: 'Oui : l’année choisie est celle des premières lignes',
+    en: 'Yes: the chosen year is that of the first rows',
+  },
+  sameYear: {
+    fr: 'Non : toutes ces lignes sont de la même année',
+    en: 'No: all these rows are of the same year',
+  },
 } as const;
 
 const yearsOffered = 30;
 const cellsTested = 200;
 
 /** Asks once for the year of a file that gives months alone, or that only its title dates. Answers what to add to its answers. */
-export function askYear(
+export async function askYear(
   { sheet, choices, rows, questions }: Review,
   thisYear: number,
-): Record<string, string> {
+): Promise<Record<string, string>> {
   const [date, month, year, value] = ['date', 'month', 'year', 'value'].map((name) =>
     choices.columns.find(({ field }) => field === name),
   );
@@ -44,5 +58,15 @@ export function askYear(
     ],
     suggested: years.find((one) => one === stated),
   });
+  const restarts = answer === '' ? undefined : await monthRestarts(choices, rows);
+  if (restarts)
+    questions.ask({
+      name: monthsRestartField,
+      label: words.restart(restarts.lines.slice(0, 10).join(', ')),
+      options: [
+        { value: 'yes', label: words.otherYear },
+        { value: 'no', label: words.sameYear },
+      ],
+    });
   return answer ? { [monthsYearField]: answer } : {};
 }

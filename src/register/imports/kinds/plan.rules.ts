@@ -1,4 +1,5 @@
 // What a row does to a company whose size is unknown, in the file or in the directory.
+
 import { valueList } from '#kit/fields/field.ts';
 import { unknownSizeKind } from '#register/actors/core/unknown-size.rules.ts';
 import type { Field, StoredActor } from '#register/actors/fields/field.rules.ts';
@@ -7,6 +8,7 @@ import type { RowRemark } from '#register/actors/model/import-row.rules.ts';
 import type { GivenTo } from '../batches/given.rules.ts';
 import { editRemark } from '../changes/export-cells.rules.ts';
 import type { MatchedRow, PlannedRow } from '../plan-import.rules.ts';
+import { doubtOf } from './default-kind.rules.ts';
 
 export interface SizeContext {
   readonly columns: readonly MappedColumn[];
@@ -18,8 +20,9 @@ export interface SizeContext {
 /** Whether these columns may give a company an unknown size. */
 export function givesUnknownSize(columns: readonly MappedColumn[]): boolean {
   return columns.some(
-    ({ defaultsToUnknownSize, field, values = {} }) =>
+    ({ defaultsToUnknownSize, findsOld, field, values = {} }) =>
       defaultsToUnknownSize ||
+      findsOld ||
       (field === 'kind' && Object.values(values).some(({ option }) => option === unknownSizeKind.code)),
   );
 }
@@ -49,7 +52,9 @@ export function withSize(
   const stated = row.values.find(({ field }) => field === 'kind')?.content;
   const change = changes.find(({ field }) => field === 'kind');
   const isDefault =
-    stated === undefined && creates !== 'no' && columns.some((one) => one.defaultsToUnknownSize);
+    stated === undefined &&
+    creates !== 'no' &&
+    (columns.some((one) => one.defaultsToUnknownSize) || doubtOf(row.cells, columns) === 'old');
   if (isDefault || row.isSizeUnknown)
     return change?.after === unknownSizeKind.parent && before !== code
       ? withOwnKind(code, label.fr)

@@ -1,6 +1,7 @@
 // The champions' share of the funds and of the jobs.
 import type { Said } from '#kit/base/i18n.ts';
 import { formatShortAmount } from '#kit/base/money.ts';
+import { statedTotalCaveat } from '#register/actors/figures/data/stated-total.rules.ts';
 import { leadingCount } from '../dashboards/observatory/rules.ts';
 import {
   type Counted,
@@ -19,11 +20,6 @@ export interface CompanyValue {
   /** It is a total of funds that a source stated. */
   readonly isStated?: boolean;
 }
-
-export const statedTotalCaveat: Said = {
-  fr: 'Les totaux déclarés peuvent inclure des prêts et des subventions.',
-  en: 'Stated totals may include loans and grants.',
-};
 
 const topics = {
   funds: {

@@ -99,7 +99,9 @@ export function withReceivedTotal(
     rank: 0,
     confidential: false,
   };
-  return { ...facts, [raisedToDate]: stated };
+  // Its own site has already added the rounds that the total leaves out.
+  const round = facts.round.map((one) => ({ ...one, beyondTotal: 0n }));
+  return { ...facts, round, [raisedToDate]: stated };
 }
 
 function receivedFact(fact: SharedFact, rank: number, source: FactSource): CompanyFact {

@@ -23,6 +23,10 @@ export interface FactTotal {
   /** In another currency, with no equivalent in euros. */
   readonly foreign: number;
   readonly isComplete: boolean;
+  /** The stated total to date on which it rests, where that gives more than the rounds. */
+  readonly stated?: Figure;
+  /** The known grants and loans that this stated total may include. */
+  readonly aidCents?: Cents | null;
 }
 
 /** Adds up facts of one type, such as `facts.round`. */
@@ -89,7 +93,8 @@ export function roundsBeyondTotal(facts: FactsWithWords): CompanyFact[] {
 
 /**
  * All that a company has raised, until `day` if given: its rounds, or a stated total to date plus the later rounds if that is more.
- * A round that may be part of the stated total is not added to it, unless the team said that it is no part of it.
+ * A round that may be part of the stated total is not added to it, unless the team said that it is no part of it: until the team
+ * answers, the total is a minimum.
  */
 export function totalRaised(facts: FactsWithWords, day?: string): FactTotal {
   const rounds = day === undefined ? facts.round : facts.round.filter((one) => earliestDay(one.date) <= day);
@@ -99,9 +104,28 @@ export function totalRaised(facts: FactsWithWords, day?: string): FactTotal {
   const [statedOn, beyond] = [statedDay(stated), roundsBeyondTotal(facts)];
   if (day !== undefined && day < statedOn) return ofRounds;
   const later = totalOf(rounds.filter((one) => earliestDay(one.date) > statedOn || beyond.includes(one)));
-  const euroCents = stated.content.cents + (later.euroCents ?? 0n);
-  if (euroCents <= (ofRounds.euroCents ?? 0n)) return ofRounds;
-  return { ...later, euroCents, count: rounds.length, isComplete: later.count === 0 || later.isComplete };
+  const { cents } = stated.content;
+  const euroCents = cents + (later.euroCents ?? 0n);
+  const isSettled = rounds.every((one) => totalInDoubt(facts, one, ofRounds.euroCents) === null);
+  if (euroCents <= (ofRounds.euroCents ?? 0n))
+    return { ...ofRounds, isComplete: ofRounds.isComplete && isSettled };
+  const aids = [...facts.grant, ...facts.debt].filter(
+    (one) => earliestDay(one.date) <= statedOn && (one.euroCents ?? 0n) <= cents,
+  );
+  return {
+    ...later,
+    euroCents,
+    count: rounds.length,
+    isComplete: isSettled && (later.count === 0 || later.isComplete),
+    stated,
+    aidCents: totalOf(aids).euroCents,
+  };
+}
+
+/** Whether `totalRaised` lacks on this day a later stated total, which gives more than all the rounds. */
+export function isStatedAfter(facts: FactsWithWords, day: string): boolean {
+  const stated = facts[raisedToDate];
+  return stated !== undefined && day < statedDay(stated) && totalRaised(facts).stated !== undefined;
 }
 
 /** Whether `totalRaised` counts the rounds in place of a lower stated total. */

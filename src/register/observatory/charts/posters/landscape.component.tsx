@@ -1,4 +1,5 @@
 // The landscape as a poster: a coloured label for each band, and its boxes beside it. On a phone they go under it.
+
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
@@ -6,6 +7,7 @@ import { formatShortAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { listWords } from '#register/actors/core/messages.ts';
 import { factText } from '#register/actors/figures/data/fact-text.rules.ts';
+import { statedWords } from '#register/actors/figures/data/stated-total.rules.ts';
 import { latestOf } from '#register/actors/figures/data/summary.rules.ts';
 import { type ActorFilters, addressOf } from '#register/actors/model/filters.rules.ts';
 import type { Sketch } from '../drawing.component.tsx';
@@ -195,7 +197,7 @@ function figureOf({ facts }: LandscapeEntry, lang: Lang): string | null {
   if (!facts) return null;
   const { raised, headcount } = latestOf(facts);
   if (raised.euroCents !== null)
-    return `${raised.isComplete ? '' : '≥\u00a0'}${formatShortAmount(raised.euroCents, lang)} ${listWords.raisedAfter[lang]}`;
+    return `${raised.isComplete ? '' : '≥\u00a0'}${formatShortAmount(raised.euroCents, lang)} ${raised.stated ? `(${statedWords.total[lang]})` : listWords.raisedAfter[lang]}`;
   const people = headcount?.bracket?.high ?? headcount?.number ?? null;
   return headcount && people !== null
     ? `${factText(headcount, lang)} ${listWords.peopleIn[lang](people, headcount.date)}`

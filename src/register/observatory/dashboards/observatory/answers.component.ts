@@ -1,8 +1,10 @@
 // The observatory's figures in words, for the dashboard, a dossier and the annual report. What is unknown has no figure.
+
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { formatShortAmount } from '#kit/base/money.ts';
 import { formatNumber, formatShare } from '#kit/base/numbers.ts';
+import { statedTotalCaveat } from '#register/actors/figures/data/stated-total.rules.ts';
 import { figureNames, observatoryDefinitions, observatoryWords } from './messages.ts';
 import { type FigureKey, type Observatory, originKeys, outcomeKeys } from './rules.ts';
 
@@ -83,6 +85,12 @@ function fundingAnswer({ funding, basedHere }: Observatory, lang: Lang): Answer 
   const w = inLang(observatoryWords, lang);
   const number = (count: number): string => formatNumber(count, lang);
   const { companies, medianAge, topCount, topCents, cents } = funding;
+  const definition = observatoryDefinitions.funding[lang];
+  if (funding.laterTotals > 0) {
+    const lacking = figure('financees', w.notKnown, w.laterTotals(number(funding.laterTotals)), lang);
+    return { title: w.funding, figures: [lacking], coverage: lacking.note, definition };
+  }
+  const caveat = companies.some((one) => one.isStated) ? ` ${statedTotalCaveat[lang]}` : '';
   const shareFigure = (key: FigureKey, part: number, whole: number): WordedFigure =>
     figure(key, share(part, whole, lang), w.outOf(number(part), number(whole)), lang);
   const funded = {
@@ -105,8 +113,8 @@ function fundingAnswer({ funding, basedHere }: Observatory, lang: Lang): Answer 
   return {
     title: w.funding,
     figures,
-    coverage: w.withAmount(number(funding.withAmount), number(basedHere)),
-    definition: observatoryDefinitions.funding[lang],
+    coverage: w.withAmount(number(funding.withAmount), number(basedHere)) + caveat,
+    definition,
   };
 }
 

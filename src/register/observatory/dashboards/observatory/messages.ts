@@ -21,6 +21,13 @@ export const observatoryWords = {
     en: (known: string, all: string) =>
       `Active companies with a public amount raised: ${known} of ${all}. Closed companies and their rounds are not counted.`,
   },
+  notKnown: { fr: 'non connu', en: 'not known' },
+  laterTotals: {
+    fr: (count: string) =>
+      `Entreprises dont le total levé a été déclaré après cette date : ${count}. Ce qu’elles avaient levé à cette date n’est pas connu.`,
+    en: (count: string) =>
+      `Companies whose total raised was stated after this date: ${count}. What they had raised by then is not known.`,
+  },
   noClosure: {
     fr: 'L’annuaire ne contient aucune fermeture : le taux de survie n’est pas connu.',
     en: 'The directory records no closure, so the survival rate is not known.',

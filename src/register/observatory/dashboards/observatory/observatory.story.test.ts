@@ -4,6 +4,7 @@ import { formatAmount } from '#kit/base/money.ts';
 import { directoryPageShape, summaryPath } from '#network/model/summary.rules.ts';
 import { listedTotalRaised } from '#network/model/totals.rules.ts';
 import { linkedWords } from '#outreach/accelerators/linked.messages.ts';
+import { statedWords } from '#register/actors/figures/data/stated-total.rules.ts';
 import { figureWords } from '#register/actors/figures/messages.ts';
 import { directoryBlock } from '#register/directory/data-blocks/blocks.component.ts';
 import { selectedFigureWords } from '#register/team-table/table/visibility/figures.messages.ts';
@@ -122,7 +123,7 @@ onPeople('imported closures and acquisitions count, and visitors find the figure
     'Borel;rachetée;;2024',
   ];
   const { root } = await sendOwnFile(lead, statuses.join('\n'));
-  assert.ok(root.querySelectorAll('.notice').some(({ text }) => text.includes('Rachat')));
+  assert.ok(root.querySelector('[name^=bought-]'));
   await importLines(lead, statuses, 'devenir.csv');
   await applied(lead, await previewed(lead, 'Entreprise;Type;Date\nBorel;Rachat;2024', 'sorties.csv'));
   await applied(lead, await previewed(lead, 'Company;Type;Date\nDunea;Acquisition;2024', 'exits.csv'));
@@ -222,7 +223,8 @@ onPeople('a laboratory and the network add the public totals that companies’ p
   await api.done('POST', '/facts', { actorId: 'orbaline', type: 'round', date: '2025', amountCents: 20e8 });
   const expect = async (cents: bigint, known: number, shared: readonly (number | null)[]) => {
     const page = await visitor.get('/acteurs/institut-fictif');
-    page.shows(filled(linkedWords.summary, 2, known, formatAmount(cents, 'fr'), 0));
+    const raised = `${formatAmount(cents, 'fr')} (${statedWords.some.fr})`;
+    page.shows(filled(linkedWords.summary, 2, known, raised, 0));
     const { organisations } = directoryPageShape.parse(
       JSON.parse((await visitor.get(`${summaryPath}?page=1`)).body),
     );

@@ -3,8 +3,8 @@ import { sumCents } from '#kit/base/money.ts';
 import { isClosedOn } from '#register/actors/core/closure.rules.ts';
 import type { RelationType } from '#register/actors/core/vocabulary.rules.ts';
 import { type FactsByType, isYearTotal } from '#register/actors/figures/data/fact.rules.ts';
-import { type FactsWithWords, raisedToDate } from '#register/actors/figures/data/figures.rules.ts';
-import { totalRaised } from '#register/actors/figures/data/summary.rules.ts';
+import type { FactsWithWords } from '#register/actors/figures/data/figures.rules.ts';
+import { isStatedAfter, totalRaised } from '#register/actors/figures/data/summary.rules.ts';
 import {
   countsAsCompany,
   isActiveOn,
@@ -82,6 +82,8 @@ interface Funding {
   /** Zero when too few companies are known to rank them. */
   readonly topCount: number;
   readonly topCents: bigint;
+  /** How many companies have a stated total that is dated after the day, and so is missing from these figures. */
+  readonly laterTotals: number;
 }
 
 export interface Observatory extends Pick<ObservatoryData, 'perimeter' | 'day' | 'since'> {
@@ -167,10 +169,11 @@ function fundedCompany(
   if (!facts) return null;
   // A year's total stands for a round only if the year's known rounds leave something of it.
   const rounds = facts.round.filter((one) => one.date <= day && (!isYearTotal(one) || one.euroCents));
-  const cents = totalRaised(facts, day).euroCents || null;
+  const total = totalRaised(facts, day);
+  const cents = total.euroCents || null;
   if (cents === null && rounds.length === 0) return null;
   const ages = foundedOn === null ? [] : rounds.map(({ date }) => yearOf(date) - yearOf(foundedOn));
-  const isStated = facts[raisedToDate] !== undefined;
+  const isStated = total.stated !== undefined;
   if (ages.length === 0 || ages.some((age) => age < 0))
     return { id, cents, isStated, ages: [], hasFirstRound: false };
   return {
@@ -194,7 +197,7 @@ export function leadingCount(known: number): number {
   return known >= 20 ? 10 : 5;
 }
 
-function fundingOf(funded: readonly FundedCompany[]): Funding {
+function fundingOf(funded: readonly FundedCompany[], laterTotals: number): Funding {
   const companies = funded.toSorted((a, b) => Number(b.cents) - Number(a.cents));
   const amounts = companies.flatMap(({ cents }) => cents ?? []);
   const fromFirstRound = companies.filter((one) => one.hasFirstRound);
@@ -210,6 +213,7 @@ function fundingOf(funded: readonly FundedCompany[]): Funding {
     withAmount: amounts.length,
     cents: sumCents(amounts),
     topCount,
+    laterTotals,
     topCents: sumCents(amounts.slice(0, topCount)),
   };
 }
@@ -242,6 +246,7 @@ export function observe(data: ObservatoryData): Observatory {
   const { origins, subsidiaries, withLargePartner } = readLinks(data);
   const outcomes: Record<OutcomeKey, string[]> = { actives: [], rachetees: [], fermees: [], parties: [] };
   const counts = { active: 0, basedHere: 0, followed: 0, dated: 0, recordsClosures: false };
+  let laterTotals = 0;
   const funded: FundedCompany[] = [];
   for (const one of data.organisations) {
     const standing = standingOf(one, perimeter);
@@ -257,7 +262,9 @@ export function observe(data: ObservatoryData): Observatory {
     counts.active += 1;
     if (!isBasedHere(standing)) continue;
     counts.basedHere += 1;
-    const company = fundedCompany(one, facts.get(one.id), day);
+    const own = facts.get(one.id);
+    if (own && isStatedAfter(own, day)) laterTotals += 1;
+    const company = fundedCompany(one, own, day);
     if (company) funded.push(company);
   }
   const withOrigin = new Set(originKeys.flatMap((key) => [...origins[key].keys()])).size;
@@ -271,6 +278,6 @@ export function observe(data: ObservatoryData): Observatory {
     withLargePartner,
     outcomes,
     lacksOutcomes: lacksOutcomes(data, outcomes),
-    funding: fundingOf(funded),
+    funding: fundingOf(funded, laterTotals),
   };
 }

@@ -5,7 +5,7 @@ import { plainWords } from '#kit/base/text.ts';
 import { type CellValue, valueList } from '#kit/fields/field.ts';
 import { cachedRows, keptDuringEdits, type Those } from '#register/actors/core/cache.queries.ts';
 import { type ListedRow, listedRows } from '#register/actors/core/listed.queries.ts';
-import { bought, closed, otherStatus, statusHeading } from '#register/actors/core/status.rules.ts';
+import { mayGiveStatus, outcomeIn } from '#register/actors/core/status.rules.ts';
 import { ownedActor, type Reader, territoryOf } from '#register/actors/core/territory.queries.ts';
 import type { Field } from '#register/actors/fields/field.rules.ts';
 import { ownFields } from '#register/actors/fields/queries.ts';
@@ -32,8 +32,7 @@ const setAsideRows = keptDuringEdits(async (ctx): Promise<SetAsideRow[]> => {
 });
 
 function isStatusColumn({ label }: Field): boolean {
-  const heading = plainWords(label.fr);
-  return statusHeading.test(heading) && !otherStatus.test(heading);
+  return mayGiveStatus(plainWords(label.fr));
 }
 
 const statusColumns = keptDuringEdits(async (ctx) => (await ownFields(ctx)).filter(isStatusColumn));
@@ -42,7 +41,7 @@ function saysEnded(field: Field, value: CellValue): boolean {
   const texts = valueList(value).map(
     (one) => field.choices.find(({ code }) => code === one)?.label.fr ?? one,
   );
-  return texts.map((text) => plainWords(text)).some((text) => closed.test(text) || bought.test(text));
+  return texts.some((text) => outcomeIn(plainWords(field.label.fr), plainWords(text)));
 }
 
 /** The actors that one of the territory's own columns calls closed or bought. */
