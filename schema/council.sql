@@ -1489,9 +1489,13 @@ CREATE TABLE council.vote (
   state text NOT NULL,
   opened_at timestamptz NOT NULL,
   closed_at timestamptz,
+  key_name text,
+  encrypted_ballots text,
   PRIMARY KEY (id),
   CONSTRAINT vote_number UNIQUE (item_id, number),
   FOREIGN KEY (item_id) REFERENCES council.item(id),
+  CONSTRAINT vote_encrypted_while_open CHECK (encrypted_ballots IS NULL OR state = 'open'),
+  CHECK ((key_name IS NULL) = (encrypted_ballots IS NULL)),
   CHECK (mode IN ('ordinary', 'public', 'secret')),
   CHECK (number > 0),
   CHECK (state IN ('open', 'closed', 'proclaimed', 'annulled'))

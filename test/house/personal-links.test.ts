@@ -32,6 +32,7 @@ test('only `newLink` makes the secret of a link', () => {
     'a picture kept for a refused form': 'kit/forms/kept-pictures.ts',
     'a key for a program': 'people/tokens/actions.ts cli/control.ts',
     'a salt': 'champions/cohorts/writes.ts people/webhooks/endpoints.actions.ts',
+    'the encryption key of a secret vote': 'council/votes/box.actions.ts',
     'a code read out in the hall': 'council/attendance/presence.actions.ts',
     'the content of a test file': 'cli/file-store-checks.ts',
   });

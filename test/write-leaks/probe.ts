@@ -80,6 +80,8 @@ export async function probe(
       ...parts,
       // It reads through the story's database, whose connection is held here.
       hostingProblems: undefined,
+      // The count of a secret vote is rolled back, so its key must stay.
+      files: { ...parts.files, keys: { ...parts.files.keys, remove: async () => {} } },
       live: createLive(),
       database: openDatabase(borrowed(source, connection), { sandbox: true }),
     });

@@ -1,8 +1,9 @@
 import type { JournalEvent } from '#journal/record.ts';
-import { ok, present, refuse } from '#kit/base/result.ts';
+import { assert, ok, present, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import type { KeyStore } from '#kit/files/key-store.ts';
 import { found } from '#kit/http/stop.ts';
 import { councilPermissions } from '../core/permissions.ts';
 import { proclaimStep } from '../deliberations/proclaim.actions.ts';
@@ -20,6 +21,7 @@ import {
   sittingEvent,
 } from '../sittings/transaction.actions.ts';
 import { type BallotRow, storeBallots } from '../votes/ballot.actions.ts';
+import { storeForCount } from '../votes/box.actions.ts';
 import { callVoteStep } from '../votes/call.actions.ts';
 import { closeVoteStep, storeCount } from '../votes/close.actions.ts';
 import {
@@ -76,7 +78,10 @@ export function enterVote(ctx: Ctx, viewer: Viewer, given: EnteredVote): Promise
         const at = ctx.now();
         const sitting =
           index === 0 ? locked : await readSitting(tx.withTables<CouncilTables>(), locked.id, civilDay(at));
-        const done = await run({ tx, viewer, sitting, item: found(itemAt(sitting, given.rank)), at });
+        const done = await run(
+          { tx, viewer, sitting, item: found(itemAt(sitting, given.rank)), at },
+          ctx.files.keys,
+        );
         if (!done.ok) return done;
         events.push(...done.value);
       }
@@ -105,7 +110,7 @@ function* refusalsOf(
     if (!voters.has(number)) yield { code: 'NO_VOICE', field: `seat-${number}` };
 }
 
-type Run = (step: ItemStep) => Promise<SittingActed>;
+type Run = (step: ItemStep, keys: KeyStore) => Promise<SittingActed>;
 
 function stepsOf(item: ItemNow, given: EnteredVote): Run[] {
   const steps: Run[] = [];
@@ -165,18 +170,19 @@ async function storeRollCall(
   return ok([sittingEvent(sitting, 'roll_call.entered', data)]);
 }
 
-/** Stored like electronic secret ballots: who voted in one table, the papers in another, with no link between them. */
+/** Who voted goes in one table and the papers in another, with no link between them. */
 async function storePapers({ tx, sitting, item }: ItemStep, count: PaperCount): Promise<SittingActed> {
   const vote = present(lastVote(item), 'the vote was called');
   const papers = pilesOf(item).flatMap((pile) =>
-    Array.from({ length: count.counts.get(pile.field) ?? 0 }, () => pile),
+    Array.from({ length: count.counts.get(pile.field) ?? 0 }, () => pile.candidate?.id ?? pile.choice),
   );
-  const ballots = paperVoters(sitting, item, count).map(({ seat, holder }, index): BallotRow => {
-    const { choice, candidate } = present(papers[index], 'there is one paper for each voter');
+  const ballots = paperVoters(sitting, item, count).map(({ seat, holder }): BallotRow => {
     const voter = { vote_id: vote.id, seat_id: seat.id, cast_by_seat_id: holder?.id ?? null };
-    return { mode: 'secret', voter, choice, candidacyId: candidate?.id ?? null };
+    return { mode: 'secret', voter };
   });
+  assert(papers.length === ballots.length, 'there is one paper for each voter');
   await storeBallots(tx, ballots);
+  await storeForCount(tx, vote.id, papers);
   const data = { item: item.rank, vote: vote.id, envelopes: ballots.length };
   return ok([sittingEvent(sitting, 'paper_count.entered', data)]);
 }

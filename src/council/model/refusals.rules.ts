@@ -400,6 +400,7 @@ export type RefusalCode =
   | 'MODE_UNKNOWN'
   | 'BALLOT_BY_HAND'
   | 'ALREADY_IN_THE_BOX'
+  | 'BALLOT_KEY_MISSING'
   | 'COUNTS_INVALID'
   | 'COUNTS_OVER_VOICES'
   | 'COUNT_CHANGED'
@@ -522,6 +523,7 @@ const own: Readonly<Record<Exclude<RefusalCode, CouncilRefusal>, Article | null>
   MODE_UNKNOWN: null,
   BALLOT_BY_HAND: null,
   ALREADY_IN_THE_BOX: secrecy,
+  BALLOT_KEY_MISSING: null,
   COUNTS_INVALID: null,
   COUNTS_OVER_VOICES: counts,
   COUNT_CHANGED: counts,

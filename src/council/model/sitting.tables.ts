@@ -280,6 +280,8 @@ export type CouncilTables = {
     state: BallotState;
     opened_at: Date;
     closed_at: Date | null;
+    key_name: Defaulted<string | null>;
+    encrypted_ballots: Defaulted<string | null>;
   };
   'council.ballot': {
     vote_id: string;

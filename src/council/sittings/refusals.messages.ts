@@ -461,6 +461,10 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
     fr: 'Ce vote se fait à main levée : le secrétariat compte les voix.',
     en: 'This vote is by show of hands: the secretariat counts the votes.',
   },
+  BALLOT_KEY_MISSING: {
+    fr: 'Ce scrutin secret ne peut pas être dépouillé : sa clé de chiffrement est introuvable, comme après la restauration d’une sauvegarde. Le président de séance doit annuler le scrutin et faire voter à nouveau.',
+    en: 'This secret ballot cannot be counted: its encryption key is missing, as happens after a backup is restored. The chair must cancel the ballot and hold the vote again.',
+  },
   ALREADY_IN_THE_BOX: {
     fr: 'Un vote est déjà enregistré pour ce siège. Un bulletin secret ne peut pas être modifié.',
     en: 'A vote is already recorded for this seat. A secret vote cannot be changed.',

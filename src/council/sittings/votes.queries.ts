@@ -129,7 +129,7 @@ export async function readVotes(
 ): Promise<ReadonlyMap<string, VoteNow[]>> {
   const votes = await db
     .selectFrom('council.vote')
-    .selectAll()
+    .select(['id', 'item_id', 'number', 'mode', 'state', 'opened_at', 'closed_at'])
     .where('item_id', 'in', itemIds)
     .orderBy('number')
     .execute();

@@ -7,6 +7,7 @@ import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { prepared } from '#kit/db/connection.ts';
 import { sendAhead, type Tx } from '#kit/db/database.ts';
+import type { KeyStore } from '#kit/files/key-store.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { murmurOf } from '#kit/live/live.ts';
 import { councilPermissions } from '../core/permissions.ts';
@@ -20,6 +21,7 @@ import { type SittingActed, sittingEvent } from '../sittings/transaction.actions
 import { chairsOfTheDay, readItemVoices, readProxies } from '../sittings/voices.queries.ts';
 import { readCandidacyIds } from '../sittings/votes.queries.ts';
 import { type BallotChoice, ballotRefusals, type VoteHall, voiceSeat } from './ballot.rules.ts';
+import { type BallotBox, readBox, saveBox } from './box.actions.ts';
 
 /** The sitting that ballots fall into, locked. */
 export interface LockedSitting extends Pick<VoteHall, 'state' | 'venue'> {
@@ -32,7 +34,7 @@ export interface LockedSitting extends Pick<VoteHall, 'state' | 'venue'> {
   readonly version: number;
 }
 
-/** What the ballots of one transaction are judged on, and nothing of what was voted. */
+/** What the ballots of one transaction are judged on. */
 export interface BallotRoom {
   readonly organisationId: string;
   readonly openTo: OpenTo;
@@ -47,6 +49,9 @@ export interface BallotRoom {
   readonly attempts: Map<string, number>;
   /** Voices already in the box of a secret vote, by « vote seat ». */
   readonly boxed: Set<string>;
+  /** By secret vote; null where its key is missing. */
+  readonly boxes: ReadonlyMap<string, BallotBox | null>;
+  readonly keys: KeyStore;
 }
 
 /** Locks the sitting for as many ballots as come: a full hall votes at the same second. Null when it does not exist. */
@@ -79,7 +84,7 @@ export async function lockForBallots(tx: Tx, slug: string): Promise<LockedSittin
 export async function readBallotRoom(
   tx: Tx,
   sitting: LockedSitting,
-  asked: { readonly voteIds: readonly string[]; readonly today: string },
+  asked: { readonly voteIds: readonly string[]; readonly today: string; readonly keys: KeyStore },
 ): Promise<BallotRoom> {
   const db = tx.withTables<CouncilTables>();
   const transitions = await db
@@ -95,6 +100,8 @@ export async function readBallotRoom(
   const idsOf = (secret: boolean): string[] =>
     [...votes].filter(([, { vote }]) => (vote?.mode === 'secret') === secret).map(([id]) => id);
   const hall = { state: sitting.state, venue: sitting.venue, seats, proxies };
+  const boxes = new Map<string, BallotBox | null>();
+  for (const id of idsOf(true)) boxes.set(id, await readBox(tx, asked.keys, id));
   return {
     organisationId: sitting.organisationId,
     openTo: sitting.openTo,
@@ -104,6 +111,7 @@ export async function readBallotRoom(
     hallOf: (voteId) => ({ ...hall, ...(votes.get(voteId) ?? { vote: null, item: null }) }),
     attempts: await readAttempts(tx, idsOf(false), seats),
     boxed: await readBoxed(tx, idsOf(true)),
+    boxes,
   };
 }
 
@@ -177,43 +185,40 @@ async function readBoxed(tx: Tx, voteIds: readonly string[]): Promise<Set<string
   return new Set(rows.map((row) => `${row.vote_id} ${row.seat_id}`));
 }
 
-/** What an accepted ballot leaves: a row of a public vote, or, in secret, who has voted and what was voted. */
+/** What an accepted ballot leaves: a row of a public vote, or, in secret, who has voted. */
 export type BallotRow =
   | { readonly mode: 'public'; readonly row: Selectable<CouncilTables['council.ballot']> }
-  | {
-      readonly mode: 'secret';
-      readonly voter: CouncilTables['council.secret_voter'];
-      readonly choice: BallotChoice | 'null';
-      /** Whom a nomination’s ballot names; null for any other choice. */
-      readonly candidacyId: string | null;
-    };
+  | { readonly mode: 'secret'; readonly voter: CouncilTables['council.secret_voter'] };
 
 /**
  * Adds these ballots in one statement a table, sent as one value: a list of 124 rows would cost more to spell than to
- * store. Secret ballots are written in the order of what they say, which is nobody's order of arrival.
+ * store. Of a secret ballot it stores only who voted.
  */
 export async function storeBallots(tx: Tx, ballots: readonly BallotRow[]): Promise<void> {
   const open = ballots.flatMap((one) => (one.mode === 'public' ? [one.row] : []));
-  const secret = ballots.flatMap((one) => (one.mode === 'secret' ? [one] : []));
+  const voters = ballots.flatMap((one) => (one.mode === 'secret' ? [one.voter] : []));
   if (open.length > 0)
     await sendAhead(tx, (ahead) =>
       sql`${prepared} insert into council.ballot (vote_id, seat_id, attempt, choice, candidacy_id, cast_at, origin, cast_by_seat_id)
       select vote_id, seat_id, attempt, choice, candidacy_id, cast_at, origin, cast_by_seat_id
       from jsonb_populate_recordset(null::council.ballot, ${JSON.stringify(open)}::jsonb)`.execute(ahead),
     );
-  if (secret.length === 0) return;
-  const voters = secret.map((one) => one.voter);
-  const choices = secret
-    .map((one) => ({ vote_id: one.voter.vote_id, choice: one.choice, candidacy_id: one.candidacyId }))
-    .toSorted((a, b) => (`${a.choice} ${a.candidacy_id}` < `${b.choice} ${b.candidacy_id}` ? -1 : 1));
+  if (voters.length === 0) return;
   await sql`insert into council.secret_voter (vote_id, seat_id, cast_by_seat_id)
     select vote_id, seat_id, cast_by_seat_id
     from jsonb_populate_recordset(null::council.secret_voter, ${JSON.stringify(voters)}::jsonb)`.execute(tx);
-  await sql`insert into council.secret_ballot (vote_id, choice, candidacy_id)
-    select vote_id, choice, candidacy_id
-    from jsonb_populate_recordset(null::council.secret_ballot, ${JSON.stringify(choices)}::jsonb)`.execute(
-    tx,
-  );
+}
+
+async function storeCastBallots(
+  tx: Tx,
+  ballots: readonly BallotRow[],
+  room: BallotRoom | null,
+): Promise<void> {
+  assert(room !== null, 'an accepted ballot has a sitting');
+  await storeBallots(tx, ballots);
+  for (const box of room.boxes.values())
+    if (box && ballots.some((one) => one.mode === 'secret' && one.voter.vote_id === box.voteId))
+      await saveBox(tx, room.keys, box);
 }
 
 export interface CastBallot {
@@ -231,6 +236,7 @@ export interface CastBallot {
 interface Asked {
   readonly viewer: Viewer;
   readonly cast: CastBallot;
+  readonly keys: KeyStore;
   readonly today: string;
 }
 
@@ -241,23 +247,24 @@ interface Asked {
  * second are carried out together, each decided for itself and acknowledged after the commit.
  */
 export function castBallot(ctx: Ctx, viewer: Viewer, cast: CastBallot): Promise<SittingActed> {
-  const asked = { viewer, cast, today: civilDay(ctx.now()) };
+  const asked = { viewer, cast, keys: ctx.files.keys, today: civilDay(ctx.now()) };
   return castTogether(ctx, { key: cast.slug, once: cast.once, asked });
 }
 
 const castTogether = recordTogether<Asked, LockedSitting | null, BallotRoom | null, BallotRow, Refused>({
   lock: lockForBallots,
   read: async (tx, sitting, asked, before) => {
-    if (!sitting) return null;
-    const [voteIds, today] = [[...new Set(asked.map((one) => one.cast.voteId))], asked[0]?.today ?? ''];
+    if (!sitting || !asked[0]) return null;
+    const { today, keys } = asked[0];
+    const voteIds = [...new Set(asked.map((one) => one.cast.voteId))];
     // Nothing was written to the sitting since the previous ballots, which `before` has counted.
     const isCurrent = before?.version === sitting.version - 1 && before.today === today;
     if (isCurrent && voteIds.every((id) => before.voteIds.includes(id)))
       return { ...before, version: sitting.version };
-    return readBallotRoom(tx, sitting, { voteIds, today });
+    return readBallotRoom(tx, sitting, { voteIds, today, keys });
   },
   decide: decideBallot,
-  write: storeBallots,
+  write: storeCastBallots,
   constraints: sittingConstraints,
   full: { code: 'TOO_MANY_WAITING' },
 });
@@ -281,8 +288,11 @@ function decideBallot(
   if (hall.vote.mode === 'secret') {
     // Said before the database does: several ballots of one seat may come in one transaction.
     if (room.boxed.has(key)) return refuse<Refused>({ code: 'ALREADY_IN_THE_BOX' });
+    const box = room.boxes.get(hall.vote.id);
+    if (!box) return refuse<Refused>({ code: 'BALLOT_KEY_MISSING' });
     room.boxed.add(key);
-    return accepted(room, { mode: 'secret', voter: ids, choice: cast.choice, candidacyId }, data);
+    box.ballots.push(candidacyId ?? cast.choice);
+    return accepted(room, { mode: 'secret', voter: ids }, data);
   }
   assert(cast.choice !== 'blank', 'a blank is refused in a public ballot');
   const attempt = (room.attempts.get(key) ?? 0) + 1;

@@ -33,6 +33,7 @@ import {
   storeItemStep,
 } from '../sittings/transaction.actions.ts';
 import { readRequestCount } from '../sittings/voices.queries.ts';
+import { emptyBox, runEndOfVote } from './box.actions.ts';
 import { callableModes } from './callable-modes.rules.ts';
 
 /**
@@ -105,31 +106,28 @@ async function storeCandidates(tx: Tx, voteId: string, candidacyIds: readonly st
     .execute();
 }
 
-/** Annuls a ballot that was not proclaimed, and takes the item back to its discussion. The ballots cast stay on record. */
+/** Annuls a ballot that was not proclaimed, and takes the item back to its discussion. Public ballots stay on record; secret ones that were not counted are never read. */
 export function annulVote(
   ctx: Ctx,
   viewer: Viewer,
   given: { readonly slug: string; readonly rank: number; readonly once: string },
 ): Promise<SittingActed> {
-  return runSittingAction(ctx, viewer, given, {
-    find: (sitting) => found(itemAt(sitting, given.rank)),
-    work: async (tx, sitting, at, item) => {
-      const vote = lastVote(item);
-      if (!vote) return refuse<Refused>({ code: 'BALLOT_NOT_OPEN' });
-      const asking = askingOf(sitting, viewer);
-      const annulled = takeStep(ballotStates, vote.state, 'annul', {}, asking);
-      if (!annulled.ok) return annulled;
-      const back = takeStep(statesOf(item), item.state, 'annul_vote', itemChecks(sitting, item), asking);
-      if (!back.ok) return back;
-      await tx
-        .withTables<CouncilTables>()
-        .updateTable('council.vote')
-        .set({ state: annulled.value.to })
-        .where('id', '=', vote.id)
-        .execute();
-      await storeItemStep(tx, item, back.value, at);
-      return ok([sittingEvent(sitting, 'vote.annulled', { item: item.rank, vote: vote.id })]);
-    },
+  return runEndOfVote(ctx, viewer, given, async ({ tx, sitting, item, at }) => {
+    const vote = lastVote(item);
+    if (!vote) return refuse<Refused>({ code: 'BALLOT_NOT_OPEN' });
+    const asking = askingOf(sitting, viewer);
+    const annulled = takeStep(ballotStates, vote.state, 'annul', {}, asking);
+    if (!annulled.ok) return annulled;
+    const back = takeStep(statesOf(item), item.state, 'annul_vote', itemChecks(sitting, item), asking);
+    if (!back.ok) return back;
+    await tx
+      .withTables<CouncilTables>()
+      .updateTable('council.vote')
+      .set({ state: annulled.value.to, ...emptyBox })
+      .where('id', '=', vote.id)
+      .execute();
+    await storeItemStep(tx, item, back.value, at);
+    return ok([sittingEvent(sitting, 'vote.annulled', { item: item.rank, vote: vote.id })]);
   });
 }
 

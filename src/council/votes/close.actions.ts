@@ -2,6 +2,7 @@ import { ok, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
+import type { KeyStore } from '#kit/files/key-store.ts';
 import { found } from '#kit/http/stop.ts';
 import { statutesOf } from '../law/association.rules.ts';
 import { ballotStates } from '../law/ballot-state.rules.ts';
@@ -22,10 +23,10 @@ import { takeStep } from '../sittings/steps.rules.ts';
 import {
   type ItemStep,
   inSitting,
-  runSittingAction,
   type SittingActed,
   sittingEvent,
 } from '../sittings/transaction.actions.ts';
+import { emptyBox, readBox, runEndOfVote, storeForCount } from './box.actions.ts';
 import { countRefusals } from './ordinary-count.rules.ts';
 
 /**
@@ -68,14 +69,14 @@ export function closeVote(
   viewer: Viewer,
   given: { readonly slug: string; readonly rank: number; readonly once: string },
 ): Promise<SittingActed> {
-  return runSittingAction(ctx, viewer, given, {
-    find: (sitting) => found(itemAt(sitting, given.rank)),
-    work: (tx, sitting, at, item) => closeVoteStep({ tx, viewer, sitting, item, at }),
-  });
+  return runEndOfVote(ctx, viewer, given, (step) => closeVoteStep(step, ctx.files.keys));
 }
 
 /** The work of `closeVote`. */
-export async function closeVoteStep({ tx, viewer, sitting, item, at }: ItemStep): Promise<SittingActed> {
+export async function closeVoteStep(
+  { tx, viewer, sitting, item, at }: ItemStep,
+  keys: KeyStore,
+): Promise<SittingActed> {
   const vote = lastVote(item);
   if (!vote) return refuse<Refused>({ code: 'BALLOT_NOT_OPEN' });
   const asking = askingOf(sitting, viewer);
@@ -83,12 +84,17 @@ export async function closeVoteStep({ tx, viewer, sitting, item, at }: ItemStep)
   if (!taken.ok) return taken;
   const refusals = [...countRefusals(sitting, item, vote)];
   if (refusals.length > 0) return refuse(...refusals);
+  if (vote.mode === 'secret') {
+    const cast = await readBox(tx, keys, vote.id);
+    if (!cast) return refuse<Refused>({ code: 'BALLOT_KEY_MISSING' });
+    await storeForCount(tx, vote.id, cast.ballots);
+  }
   const box = vote.mode === 'secret' ? await openBox(tx, vote.id) : null;
   const count = countVote(sitting, item, vote, box);
   const db = tx.withTables<CouncilTables>();
   await db
     .updateTable('council.vote')
-    .set({ state: taken.value.to, closed_at: at })
+    .set({ state: taken.value.to, closed_at: at, ...emptyBox })
     .where('id', '=', vote.id)
     .execute();
   await db

@@ -24,7 +24,7 @@ export const votesData: DataDeclaration = {
         cast_by_seat_id: { kind: 'council', erase: 'keep', exported: 'own_rows' },
       },
     },
-    'council.vote': { plain: 'mode state' },
+    'council.vote': { plain: 'mode state key_name encrypted_ballots' },
     'council.vote_candidate': {},
     'council.vote_count': {
       plain: 'counted chair_choice',

@@ -4,7 +4,8 @@ import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 
 /**
- * The end of a secret vote replaces its ballots, and the replaced rows stay in the table's file, in their order of arrival.
+ * The end of a secret vote replaces its ballots, and the replaced rows stay in the table's file. Those that were cast
+ * before an upgrade from release 0.11 are in their order of arrival.
  * This writes a new file without them. It changes no value, and leaves a table in use, as by a backup, to the next run.
  */
 export async function purgeReplacedBallots(ctx: Ctx): Promise<void> {

@@ -6,11 +6,13 @@ import { Readable } from 'node:stream';
 import { minimumFreeBytes, requireFreeBytes } from '../db/disk-space.ts';
 import { type FileStore, fileAddress } from './file-store.ts';
 import { chunksOf, writeHashed } from './hashed-file.ts';
+import { keysOnDisk } from './key-store.ts';
 import { createFolder, syncFile, syncFolder } from './sync.ts';
 
 /** Files in a folder of this machine. A file appears under its final name only when it is whole, checked and on disk. */
 export function createDiskStore(root: string): FileStore {
   return {
+    keys: keysOnDisk(root),
     put: (hash, bytes) => put(root, hash, bytes),
     get: (hash) => get(join(root, fileAddress(hash))),
     list: () => list(root),

@@ -1,3 +1,5 @@
+import type { KeyStore } from './key-store.ts';
+
 /**
  * Where the bytes of pieces live, by the SHA-256 of their content: the same bytes are kept once, and nothing already
  * stored can be replaced. Names, owners and rights are rows of the modules, never of the store.
@@ -5,6 +7,8 @@
 export interface FileStore {
   /** It may also hold another site's files. */
   readonly mayBeShared?: true;
+  /** Kept in the same place, and left out of `list`. */
+  readonly keys: KeyStore;
   /**
    * Keeps the bytes under their lower-case hexadecimal SHA-256; storing again what is there changes nothing.
    * Rejects, keeping nothing, when the bytes do not have that hash. `type` is the media type (`application/pdf`).

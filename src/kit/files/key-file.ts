@@ -50,7 +50,7 @@ export function keyFileInMemory(initial: string | null): KeyFile {
   };
 }
 
-function ignoring(code: string): (error: NodeJS.ErrnoException) => null {
+export function ignoring(code: string): (error: NodeJS.ErrnoException) => null {
   return (error) => {
     if (error.code !== code) throw error;
     return null;

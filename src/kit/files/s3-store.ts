@@ -1,5 +1,6 @@
 import { sha256 } from '../base/ids.ts';
 import { type FileStore, fileAddress } from './file-store.ts';
+import { keysInBucket } from './key-store.ts';
 import { type BucketOptions, S3Bucket } from './s3-bucket.ts';
 import type { S3Place } from './s3-place.ts';
 import { hashOf, temporaryCopy } from './temporary-file.ts';
@@ -9,6 +10,7 @@ export function createS3Store(place: S3Place, options?: BucketOptions): FileStor
   const bucket = new S3Bucket(place, options);
   return {
     mayBeShared: true,
+    keys: keysInBucket(place, options),
     async put(hash, bytes, type) {
       if (bytes instanceof Uint8Array) {
         check(hash, sha256(bytes));
