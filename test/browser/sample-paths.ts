@@ -287,6 +287,7 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/decisions/:slug/suspension': null,
   '/candidatures/:slug/decision': `${rehearsal}/decision`,
   '/candidatures/:slug/decisions/:number/acte.pdf': null,
+  '/candidatures/:slug/decisions/:number/extrait.pdf': null,
   '/candidatures/:slug/dossier/echanges': `${rehearsal}/dossier/echanges`,
   '/candidatures/:slug/dossier/retrait': `${rehearsal}/dossier/retrait`,
   // Nothing is filed in the example, so that nothing is examined.

@@ -211,16 +211,25 @@ export function PublicDecisions({ visit, candidature, decisions, ours }: PublicD
   const w = inLang(teamDecisionWords, visit.lang);
   const [last, ...earlier] = notified(decisions);
   if (!last) return null;
+  const extractLink = ({ number }: Decision): VNode => (
+    <p>
+      <a href={visit.href(`/candidatures/${candidature.slug}/decisions/${number}/extrait.pdf`)}>
+        {decisionWords.extractPdf[visit.lang]}
+      </a>
+    </p>
+  );
   return (
     <section aria-labelledby="decision">
       <h2 id="decision">{w.publicTitle}</h2>
       <DecisionNotified visit={visit} candidature={candidature} decision={last}>
         <p>{decisionWords.taken[visit.lang](last.act.number)}</p>
+        {extractLink(last)}
       </DecisionNotified>
       {earlier.map((one) => (
         <details key={one.id}>
           <summary>{w.earlierReasons(one.act.number)}</summary>
           <p>{w.takenOn(formatDay(one.act.at, visit.lang), one.act.capacity[visit.lang])}</p>
+          {extractLink(one)}
           <DecisionSaid visit={visit} call={candidature.call.content} text={presentText(one)} />
         </details>
       ))}

@@ -103,6 +103,15 @@ export const actWords = {
     fr: 'L’état de ce label et son attestation signée se vérifient à cette adresse :',
     en: 'The status of this label and its signed credential can be checked at this address:',
   },
+  extract: {
+    fr: (number: number) => `Extrait de la décision n° ${number}`,
+    en: (number: number) => `Extract of decision no. ${number}`,
+  },
+  extractNote: {
+    fr: 'Cet extrait publié omet les visas et le nom du signataire (article L312-1-2 du code des relations entre le public et l’administration).',
+    en: 'This published extract leaves out the documents cited and the signatory’s name (French Code of Relations between the Public and the Administration, art. L312-1-2).',
+  },
+  checksum: { fr: 'Empreinte SHA-256 de l’acte signé :', en: 'SHA-256 checksum of the signed decision:' },
   footer: {
     fr: 'Acte conservé par le programme tel qu’il a été signé ; son empreinte SHA-256 est au journal.',
     en: 'This document is stored as signed. Its SHA-256 checksum is in the audit log.',
@@ -171,8 +180,6 @@ export function decisionDocument(lang: Lang, facts: ActFacts): PdfDocument {
   const { candidature, at } = facts;
   const granted = periodOf(facts.text.outcome) && facts.label;
   const asked = facts.insteadOf ?? (followsAdvice(facts.text.outcome) ? facts.label : null);
-  const reasons = reasonBlocks(lang, facts);
-  const heading = (text: string): PdfBlock => ({ kind: 'heading', level: 1, text });
   return {
     standard: 'a-2a',
     lang,
@@ -190,15 +197,57 @@ export function decisionDocument(lang: Lang, facts: ActFacts): PdfDocument {
       ...(candidature.standing === 'rehearsal' ? [{ kind: 'note', text: w.rehearsal } as const] : []),
       heading(w.seen),
       { kind: 'list', items: withFullStop(regards(lang, facts)) },
-      ...(reasons.length === 0 ? [] : [heading(w.reasons), ...reasons]),
-      heading(w.decides),
-      ...articles(lang, facts),
-      heading(inLang(noticeWords, lang).appeals),
-      { kind: 'list', items: appealLines(facts.appealUntil).map((line) => line[lang]) },
+      ...rulingBlocks(lang, facts),
       ...proofBlocks(lang, facts),
     ],
     footer: w.footer,
   };
+}
+
+type Decided = Pick<ActFacts, 'candidature' | 'text' | 'until' | 'label' | 'insteadOf'>;
+type ExtractFacts = Decided & Pick<ActFacts, 'number' | 'at' | 'capacity' | 'appealUntil'>;
+
+/**
+ * What the public reads of a signed act. A published document may identify nobody (L312-1-2 CRPA), so it gives the
+ * signatory's capacity alone. What the act cites is left out too: the opinion and the exchanges with the team are not public.
+ */
+export function extractDocument(lang: Lang, facts: ExtractFacts, checksum: string): PdfDocument {
+  const w = inLang(actWords, lang);
+  const { candidature, at } = facts;
+  return {
+    standard: 'a-2a',
+    lang,
+    title: w.extract(facts.number),
+    subtitle: candidature.title[lang],
+    at,
+    meta: [
+      { label: w.date, value: formatDay(at, lang) },
+      { label: w.author, value: facts.capacity[lang] },
+      { label: w.carrier, value: candidature.carrier },
+    ],
+    blocks: [
+      ...(candidature.standing === 'rehearsal' ? [{ kind: 'note', text: w.rehearsal } as const] : []),
+      { kind: 'note', text: w.extractNote },
+      ...rulingBlocks(lang, facts),
+      { kind: 'hash', label: w.checksum, value: checksum },
+    ],
+    footer: w.extract(facts.number),
+  };
+}
+
+function heading(text: string): PdfBlock {
+  return { kind: 'heading', level: 1, text };
+}
+
+function rulingBlocks(lang: Lang, facts: ExtractFacts): PdfBlock[] {
+  const reasons = reasonBlocks(lang, facts);
+  return [
+    ...(reasons.length === 0 ? [] : [heading(actWords.reasons[lang]), ...reasons]),
+    heading(actWords.decides[lang]),
+    ...articles(lang, facts),
+    heading(noticeWords.appeals[lang]),
+    { kind: 'list', items: appealLines(facts.appealUntil).map((line) => line[lang]) },
+  ];
 }
 
 function proofBlocks(lang: Lang, { candidature, credentialSite }: ActFacts): PdfBlock[] {
@@ -250,7 +299,7 @@ function regards(lang: Lang, { candidature, record, atSubmission, notice, report
   ];
 }
 
-function reasonBlocks(lang: Lang, { candidature, text }: ActFacts): PdfBlock[] {
+function reasonBlocks(lang: Lang, { candidature, text }: Decided): PdfBlock[] {
   const w = inLang(actWords, lang);
   const rows = text.reasons.map((one) => [
     reasonHeading(candidature.call.content, one.criterion, lang),
@@ -269,7 +318,7 @@ function reasonBlocks(lang: Lang, { candidature, text }: ActFacts): PdfBlock[] {
   ];
 }
 
-function articles(lang: Lang, { candidature, text, until, label, insteadOf }: ActFacts): PdfBlock[] {
+function articles(lang: Lang, { candidature, text, until, label, insteadOf }: Decided): PdfBlock[] {
   const w = inLang(actWords, lang);
   const said = inLang(noticeWords, lang);
   const holds = until === null ? said.untilUnknown : said.until(formatPartialDate(until, lang));

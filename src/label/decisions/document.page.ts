@@ -5,26 +5,29 @@ import { sha256 } from '#kit/base/ids.ts';
 import { present } from '#kit/base/result.ts';
 import { may, roleNames } from '#kit/context/viewer.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
+import { download } from '#kit/http/answers.ts';
+import { createQueue } from '#kit/http/in-turn.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
-import { letterheadOf } from '#people/public.ts';
+import { letterheadOf, programmeLetterhead } from '#people/public.ts';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { nextActNumber } from './act-number.queries.ts';
+import { notified } from './decision.component.tsx';
 import { actFilename, actSlot, actSubject, type KeptAct, letterSlot } from './decision.rules.ts';
-import { type ActFacts, decisionDocument } from './document.component.ts';
+import { type ActFacts, decisionDocument, extractDocument } from './document.component.ts';
 import { givesLabel } from './grants.rules.ts';
 import { actDates, letterDocument, letterText } from './letter.page.tsx';
 import { actLabels, presentText, readDecisions } from './queries.ts';
-import { callAtSubmission, decisionRecord } from './record.queries.ts';
+import { callAtSubmission, decisionRecord, renewalFiledBefore } from './record.queries.ts';
 import type { KeepAct } from './signing.actions.ts';
 
 /**
  * GET /candidatures/:slug/decisions/:number/acte.pdf: the act as it was signed, byte for byte. It names its author: for the team and
- * for those who examine and decide; the public reads the decision on the candidature's page. With `?document=lettre`, the letter
+ * for those who examine and decide; the public reads its extract. With `?document=lettre`, the letter
  * that notified it.
  */
 export const downloadDecision: Screen = async (visit) => {
@@ -38,6 +41,31 @@ export const downloadDecision: Screen = async (visit) => {
   const slot = visit.url.searchParams.get('document') === 'lettre' ? letterSlot : actSlot(lang);
   return found(await pieceStream(ctx, found(pieces.find((one) => one.slot === slot))));
 };
+
+const queued = createQueue();
+
+/** GET /candidatures/:slug/decisions/:number/extrait.pdf: for whoever may read the candidature's page. */
+export const downloadExtract: Screen = queued(async (visit) => {
+  const { ctx, lang, params } = visit;
+  const candidature = await knownCandidature(visit);
+  const decisions = notified(await readDecisions(ctx, [candidature.id]));
+  const taken = found(decisions.find((one) => String(one.number) === params['number']));
+  const { act } = taken;
+  const signed = found((await piecesOf(ctx, actSubject(taken.id))).find((one) => one.slot === actSlot(lang)));
+  const stored = presentText(taken);
+  const text = { ...stored, outcome: present(stored.outcome, 'a signed decision has an outcome') };
+  const application = text.outcome === 'renewed' ? await renewalFiledBefore(ctx, candidature, act.at) : null;
+  // The label that is held today may not be the one that this act was about.
+  const labels = text.label ? await actLabels(ctx, candidature, text, application ?? candidature) : noLabels;
+  const document = extractDocument(lang, { candidature, text, ...act, ...labels }, signed.sha256);
+  return download(
+    await renderPdf(document, await programmeLetterhead(ctx)),
+    `extrait-${signed.filename}`,
+    mediaTypes.pdf,
+  );
+});
+
+const noLabels = { label: null, insteadOf: null } as const;
 
 /** Draws the act that this reader is about to sign, in both languages, and keeps its bytes: what is signed is what is served. */
 export function keepAct(visit: Visit): KeepAct {

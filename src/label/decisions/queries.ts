@@ -316,7 +316,7 @@ export async function actLabels(
   ctx: Pick<Ctx, 'db'>,
   candidature: Candidature,
   text: DecisionText,
-  application: Candidature = candidature,
+  application: Pick<Candidature, 'id'> = candidature,
 ): Promise<Pick<DraftedAct, 'label' | 'insteadOf'>> {
   const label = text.label ?? (await defaultLabel(ctx, candidature));
   const grants = label !== null && (text.outcome === 'labelled' || text.outcome === 'renewed');

@@ -64,6 +64,18 @@ export async function decisionRecord(
   };
 }
 
+/** The request that a renewal signed at this moment answered. */
+export async function renewalFiledBefore(
+  ctx: Pick<Ctx, 'db'>,
+  label: Candidature,
+  at: Date,
+): Promise<Pick<Candidature, 'id'> | null> {
+  const { rows } = await sql<{ id: string }>`
+    select c.id from label.candidature as c join label.deposit on deposit.candidature_id = c.id
+    where c.renews = ${label.id} and deposit.at <= ${at} order by deposit.at desc limit 1`.execute(ctx.db);
+  return rows[0] ?? null;
+}
+
 export interface CallAtSubmission {
   readonly call: Call;
   readonly submittedAt: Date;

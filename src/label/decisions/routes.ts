@@ -1,9 +1,9 @@
 import type { Route } from '#kit/http/route.ts';
-import { at, form, hidden, signedIn } from '#kit/http/route-line.ts';
+import { at, everybody, form, hidden, signedIn } from '#kit/http/route-line.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { postChain, showChain } from './chain.page.tsx';
 import { postDraftAnswer, showDecision } from './detail.page.tsx';
-import { downloadDecision } from './document.page.ts';
+import { downloadDecision, downloadExtract } from './document.page.ts';
 import { decisionDraft } from './edit.page.tsx';
 import { appealAnswer, intention, suspension, withdrawalDrop } from './forms.page.ts';
 import { showDecisions } from './list.page.tsx';
@@ -28,4 +28,7 @@ export const decisionsRoutes: readonly Route[] = [
   at('POST', '/candidatures/:slug/decision/reponse', signedIn(), replyForm.postOn(showTeamDecision)),
   at('POST', '/candidatures/:slug/decision/recours', signedIn(), appealForm.postOn(showTeamDecision)),
   at('GET', '/candidatures/:slug/decisions/:number/acte.pdf', signedIn(), downloadDecision),
+  at('GET', '/candidatures/:slug/decisions/:number/extrait.pdf', everybody(), downloadExtract, {
+    steady: true,
+  }),
 ];
