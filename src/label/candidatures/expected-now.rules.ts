@@ -39,6 +39,8 @@ export type ExpectedAct =
   | 'go_on'
   | 'choose_session'
   | 'give_advice'
+  | 'prepare_decision'
+  | 'reply_before_decision'
   | 'decide'
   | 'keep_commitments'
   | 'open_audit'
@@ -54,6 +56,10 @@ export interface FileStanding {
   readonly requests: { readonly team: number; readonly office: number; readonly due: string | null };
   /** It is a label whose last day has passed. */
   readonly hasEnded?: boolean;
+  /** The office has yet to write or approve the decision, or to send the audit's report. */
+  readonly isDecisionWithOffice?: boolean;
+  /** The team may still reply to a proposed decision or to the audit's report. */
+  readonly awaitsReply?: boolean;
 }
 
 /** `due`: the last civil day, null without one. `days`: how many are left, 0 on the last day, below 0 when it is late. */
@@ -81,8 +87,16 @@ export function expectedNow(file: FileStanding, today: string): readonly Expecta
   if (state === 'co_construction')
     return answers.length > 0 ? answers : [within('mission', 'go_on', null, today)];
   if (state === 'labelled_trial' && file.hasEnded) return [within('mission', 'open_audit', null, today)];
-  const next = nextOf[state];
-  return next ? [within(...next, state === 'to_complete' ? requests.due : null, today)] : [];
+  const next = file.isDecisionWithOffice ? (['mission', 'prepare_decision'] as const) : nextOf[state];
+  return [
+    ...(file.awaitsReply ? [within('carrier', 'reply_before_decision', null, today)] : []),
+    ...(next ? [within(...next, state === 'to_complete' ? requests.due : null, today)] : []),
+  ];
+}
+
+/** The public is not told that an unfavourable decision is being considered. */
+export function publicExpectations(expected: readonly Expectation[]): Expectation[] {
+  return expected.filter((one) => one.act !== 'reply_before_decision');
 }
 
 /** The states where one thing alone is expected, whatever was asked or answered. */

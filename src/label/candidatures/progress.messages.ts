@@ -40,6 +40,14 @@ const acts: Readonly<Record<ExpectedAct, Said>> = {
     en: 'The programme office schedules the project for a committee meeting',
   },
   give_advice: { fr: 'Le comité d’experts rend son avis', en: 'The expert committee gives its opinion' },
+  prepare_decision: {
+    fr: 'La direction du programme prépare la décision',
+    en: 'The programme office prepares the decision',
+  },
+  reply_before_decision: {
+    fr: 'L’équipe peut répondre avant la décision',
+    en: 'The team may reply before the decision',
+  },
   decide: { fr: 'L’autorité décide', en: 'The authority decides' },
   keep_commitments: {
     fr: 'L’équipe tient ses engagements',

@@ -49,6 +49,8 @@ interface Row {
   readonly asked: number;
   readonly answered: number;
   readonly asked_due: string | null;
+  readonly is_with_office: boolean | null;
+  readonly reply_by: string | null;
 }
 
 /** Somebody of the office may look at it: it was filed here. Facts of the past are read, not examined. */
@@ -65,11 +67,35 @@ export const withEditions = sql`with edition as materialized (
   select id, (content #>> '{parameters,completenessMonths}')::int as months, content -> 'parameters' as parameters
   from label.edition)`;
 
+/** Whether the office holds the step that `decisionWaits` gives, or owes the audit's report. Without a chain, it writes. */
+const isWithOffice = sql`coalesce(
+  (select 'programme_office' from label.audit where candidature_id = c.id and ended_at is null
+    and not exists (select from label.notice where audit_id = audit.id)),
+  (select steps -> (select count(*)::int from label.decision_signature
+      where decision_id = d.id and d.state = 'in_approval' and answer = 'approved'
+        and version = (select max(version) from label.decision_text where decision_id = d.id)) ->> 'role'
+    from label.decision as d where candidature_id = c.id and state in ('writing', 'in_approval')),
+  (select steps -> 0 ->> 'role' from label.approval_chain
+    where call is null or call = (select slug from label.edition where id = c.edition_id)
+    order by call nulls last, version desc limit 1),
+  'programme_office') = 'programme_office'`;
+
+/** The last day to answer the latest notice of a proposed decision, or the latest audit report, if it has no answer. */
+const replyBy = sql`greatest(
+  (select case when not exists (select from label.reply where notice_id = n.id) then n.last_day end
+    from label.reply_notice as n join label.decision as d on d.id = n.decision_id
+    where d.candidature_id = c.id and d.state in ('writing', 'in_approval') order by n.version desc limit 1),
+  (select case when not exists (select from label.notice_reply where notice_id = n.id) then n.reply_by end
+    from label.notice as n join label.audit on audit.id = n.audit_id
+    where audit.candidature_id = c.id and audit.ended_at is null order by n.version desc limit 1))`;
+
 /** All that tells where the candidatures `c` stand, for a few of them. Comes after `withEditions`. */
 export const filesNow = sql`
   c.id, c.slug, c.title_fr, c.title_en, c.carrier, c.organisation_id, c.standing, c.state, c.since, c.clock_from, waiting.*,
     (select months from edition where id = c.edition_id), (select parameters from edition where id = c.edition_id),
     ${selectLabelFacts('c')} as label_facts,
+    case when c.state in ('advised', 'in_audit') then ${isWithOffice} end as is_with_office,
+    case when c.state in ('advised', 'in_audit') then ${replyBy} end as reply_by,
     (select contact_id from label.contact where candidature_id = c.id and ended_at is null)
   from label.candidature as c cross join lateral (
     select count(*) filter (where state <> 'answered')::int as asked, count(*) filter (where state = 'answered')::int as answered,
@@ -83,12 +109,17 @@ export function fileOf(row: Row, today: Date): FileNow {
   const requests = { team: asked, office: answered, due: row.asked_due };
   const label = labelFactsOf(row.label_facts, row.parameters);
   const hasEnded = standingOn({ state: row.state, label }, civilDay(today)).kind === 'past_term';
+  const isDecisionWithOffice = row.is_with_office === true;
+  const awaitsReply = row.reply_by !== null && row.reply_by >= civilDay(today);
   return {
     ...{ id: row.id, slug: row.slug, title: { fr: row.title_fr, en: row.title_en }, carrier: row.carrier },
     ...{ organisationId: row.organisation_id, standing: row.standing, state: row.state, since: row.since },
     label,
     contactId: row.contact_id,
-    expected: expectedNow({ state: row.state, clock, requests, hasEnded }, civilDay(today)),
+    expected: expectedNow(
+      { state: row.state, clock, requests, hasEnded, isDecisionWithOffice, awaitsReply },
+      civilDay(today),
+    ),
     open: asked + answered,
     asked,
   };

@@ -25,6 +25,7 @@ import { eyesOf, knownCandidature } from '../candidatures/access.page.ts';
 import { onTheMap } from '../candidatures/competitors.queries.ts';
 import { mayCorrectOpening } from '../candidatures/corrections.queries.ts';
 import { type DepositStub, listDeposits } from '../candidatures/deposits.queries.ts';
+import { publicExpectations } from '../candidatures/expected-now.rules.ts';
 import { candidatureHistory, type RecordedStep } from '../candidatures/history.queries.ts';
 import { openingWords } from '../candidatures/messages.ts';
 import { fileNow } from '../candidatures/progress.queries.ts';
@@ -397,7 +398,7 @@ async function standingSection(
           <StandingBadge visit={visit} candidature={candidature} />
         </p>
         {(isLabelled || renewed !== null) && <LabelToday {...{ visit, candidature, renewed, grantedOn }} />}
-        {file && <ExpectedLine visit={visit} expected={file.expected} />}
+        {file && <ExpectedLine visit={visit} expected={publicExpectations(file.expected)} />}
         <CommitteeDay visit={visit} day={await committeeDay(ctx, candidature)} />
         {isLabelled && hasArea(ctx, 'labels') && <CredentialLink visit={visit} slug={candidature.slug} />}
       </div>
