@@ -11,3 +11,4 @@ export {
 export { DocumentBlocks } from './minutes/document-blocks.component.tsx';
 export { outsideVoteQuestions, outsideVoteRefusals } from './past-votes/outside.component.ts';
 export { draftText } from './publication/register.component.ts';
+export { CountBar } from './votes/count-bar.component.tsx';

@@ -17,7 +17,7 @@ export { quorumOf } from './law/quorum.rules.ts';
 export { type Committee, findCommittee } from './members/queries.ts';
 export { minutesToday } from './minutes/queries.ts';
 export type { CitedDeliberation, Deliberation } from './model/deliberation.rules.ts';
-export { hasSides } from './model/deliberation.rules.ts';
+export { hasSides, referenceOf } from './model/deliberation.rules.ts';
 export { takingPath, waitingPapers } from './papers/queries.ts';
 export type { ItemPapers, SentPapers } from './papers/rules.ts';
 export type { NamesToShow } from './papers/slides.rules.ts';

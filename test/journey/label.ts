@@ -74,7 +74,7 @@ export const grant = {
 export async function signAlone(bruno: User): Promise<void> {
   await bruno.follow('Mon espace', 'Réglages', 'Circuit d’approbation');
   await bruno.submit('Enregistrer le circuit', { 'Étape 1 > Rôle': 'pas d’étape' });
-  await bruno.follow('Mon espace', 'Rédiger la décision', /^(Rédiger|Reprendre|Modifier) le projet/);
+  await bruno.follow('Mon espace', 'Rédiger la décision', /^(Rédiger la décision|Modifier le projet)/);
   await bruno.submit('Enregistrer et signer la décision', grant);
 }
 

@@ -149,7 +149,7 @@ onPeople('the workspace says what waits before and after a sitting, and by when'
     /Rédiger le procès-verbal/,
     /Envoyer aux communes/,
     /31 janvier 2027/,
-    /Publier et transmettre/,
+    /Publier et transmettre .*, point 1\)/,
   ])
     assert.match(after.text, task);
   assert.doesNotMatch(after.text, /Tenir la séance/);

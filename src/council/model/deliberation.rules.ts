@@ -1,4 +1,4 @@
-import type { Said } from '#kit/base/i18n.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
 import type { BallotMode } from '../law/ballot-mode.rules.ts';
 import type { OutcomeName } from '../law/outcome.rules.ts';
 import type { OpenTo, ProfileName } from '../law/profile.rules.ts';
@@ -123,12 +123,19 @@ export interface Deliberation {
 /** What a dossier shows of a deliberation. `outside`: recorded by its team, for a council that does not use Totem. */
 export interface CitedDeliberation
   extends Pick<
-    Deliberation,
-    'id' | 'slug' | 'title' | 'number' | 'date' | 'bounds' | 'dateMark' | 'outcome' | 'wording' | 'mode'
-  > {
+      Deliberation,
+      'id' | 'slug' | 'title' | 'number' | 'date' | 'bounds' | 'dateMark' | 'outcome' | 'wording' | 'mode'
+    >,
+    Partial<Pick<Deliberation, 'sitting' | 'others'>> {
   readonly counts: Pick<Deliberation['counts'], 'for' | 'against' | 'abstain'>;
   readonly standing: DeliberationStanding | 'outside' | 'imported';
   readonly assembly: { readonly name: string };
+}
+
+/** What tells a resolution from the others of its council and day: its number, or else its item, or else its title. */
+export function referenceOf({ number, sitting, title }: CitedDeliberation, lang: Lang): string {
+  if (number) return `${lang === 'fr' ? 'n°' : 'no.'} ${number.text}`;
+  return sitting ? `${lang === 'fr' ? 'point' : 'item'} ${sitting.rank}` : title[lang];
 }
 
 type Decided = Pick<Deliberation, 'mode' | 'outcome'>;

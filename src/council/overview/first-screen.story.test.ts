@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { sqlOn } from '../../../test/harness/other-file.ts';
+import { playedSitting } from '../../../test/harness/played-sitting.ts';
 import { rehearsal } from '../../../test/harness/rehearsal.ts';
 import { convenedWithTwoItems } from '../../../test/harness/seven-members.ts';
 import type { SeenPage } from '../../../test/harness/visitor.ts';
@@ -12,6 +14,35 @@ const stagesOf = ({ root }: SeenPage) =>
 const countsOf = ({ root }: SeenPage) => root.querySelectorAll('.agenda .parts-key b').map((one) => one.text);
 const mainAction = ({ root }: SeenPage) =>
   root.querySelector('.page-actions .button:not([data-kind])')?.attributes['href'];
+
+story(
+  'an agenda and a dossier show a secret ballot’s blank votes, and give its resolution’s number',
+  async (world) => {
+    const [{ rank }] = await sqlOn(
+      world,
+      `select rank from council.item where subject is not null
+      and sitting_id = (select id from council.sitting where slug = 'repetition')`,
+    );
+    const play = playedSitting(world);
+    await play.arrive(1, 64);
+    await play.open();
+    await play.openItem(rank);
+    await play.vote(rank, 'secret', [
+      { seats: [1, 2, 3], choice: 'for' },
+      { seats: [4], choice: 'against' },
+      { seats: [5, 6], choice: 'blank' },
+    ]);
+    assert.deepEqual(countsOf(await world.visitor().get('/conseil/seances/repetition')), [
+      '3',
+      '1',
+      '0',
+      '2',
+    ]);
+    const lead = await world.enter('mandate/territory-lead');
+    const dossier = await lead.get('/candidatures/digital-grenoble-repetition/dossier');
+    dossier.shows('Blancs 2', '2026, n° 2026-001', 'l’extrait de la délibération (n° 2026-001)');
+  },
+);
 
 story(
   'an agenda shows a count once it is proclaimed, and its resolution the vote by group',

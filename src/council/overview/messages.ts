@@ -22,7 +22,7 @@ export const sittingPageWords = {
   followReplies: { fr: 'Suivre les réponses', en: 'Follow the replies' },
   reply: { fr: 'Dire si je viens', en: 'Say if I am coming' },
   chair: { fr: 'Présider la séance', en: 'Chair the meeting' },
-  record: { fr: 'Noter les présences', en: 'Record attendance' },
+  record: { fr: 'Tenir la séance', en: 'Hold the meeting' },
   takePart: { fr: 'Participer à la séance', en: 'Take part in the meeting' },
   write: { fr: 'Rédiger le procès-verbal', en: 'Write the minutes' },
 } as const;

@@ -6,7 +6,6 @@ import { civilDay, formatDay, formatInstant } from '#kit/dates/instant.ts';
 import type { PageOptions } from '#kit/ui/page.tsx';
 import type { PageAction } from '#kit/ui/page-head.tsx';
 import { Card } from '#kit/ui/record/card.tsx';
-import { PartsBar } from '#kit/ui/record/parts-bar.tsx';
 import type { Stage } from '#kit/ui/record/stages.tsx';
 import { QuorumMeter } from '../attendance/quorum.component.tsx';
 import { ExpectedPresence } from '../convocations/follow-up.page.tsx';
@@ -25,7 +24,7 @@ import { isActingChair } from '../sittings/conduct.rules.ts';
 import type { ItemProps, SittingProps } from '../sittings/props.component.ts';
 import { addressOf } from '../sittings/request.page.ts';
 import { unconvenedMembers } from '../sittings/unconvened.queries.ts';
-import { resultWords } from '../votes/messages.ts';
+import { CountBar } from '../votes/count-bar.component.tsx';
 import { sittingPageWords } from './messages.ts';
 
 interface Props extends SittingProps {
@@ -160,14 +159,7 @@ export async function quorumCard({ visit, sitting, convocation }: Props): Promis
 
 /** The proclaimed count of an item, on its line of the agenda. */
 export function ItemCount({ visit: { lang }, item }: Omit<ItemProps, 'sitting'>): VNode | null {
-  const w = inLang(resultWords, lang);
   const vote = lastVote(item);
   if (item.nomination || item.state !== 'voted' || !vote?.proclamation || !vote.count) return null;
-  const { counted } = vote.count;
-  const parts = [
-    { label: w.for, value: counted.for, tone: 'for' },
-    { label: w.against, value: counted.against, tone: 'against' },
-    { label: w.abstain(counted.abstain), value: counted.abstain, tone: 'abstention' },
-  ] as const;
-  return <PartsBar parts={parts.map((one) => ({ ...one, text: String(one.value) }))} />;
+  return <CountBar lang={lang} counted={vote.count.counted} />;
 }

@@ -215,9 +215,12 @@ async function onceClosed(ctx: Ctx, sitting: PendingSitting, profile: ProfileNam
   );
   return [
     ...all,
-    ...acts.map(({ slug, title, isRejected, publicity }) => ({
+    ...acts.map(({ slug, title, rank, isRejected, publicity }) => ({
       path: `/conseil/deliberations/${slug}/publicite${publicity.publishedAt ? '#transmission' : ''}`,
-      label: about(isRejected ? deadlineWords.publish : w.publish, title),
+      label: about(isRejected ? deadlineWords.publish : w.publish, {
+        fr: `${title.fr} (${sitting.title.fr}, point ${rank})`,
+        en: `${title.en} (${sitting.title.en}, item ${rank})`,
+      }),
       due: null,
     })),
   ];

@@ -95,6 +95,8 @@ export async function findPublicity(ctx: Pick<Ctx, 'db'>, deliberationId: string
 export interface ActDeadlines {
   readonly slug: string;
   readonly title: Said;
+  /** Of its item on the agenda. */
+  readonly rank: number;
   /** A rejected draft is published, and not sent to the préfecture. */
   readonly isRejected: boolean;
   readonly publicity: ActPublicity;
@@ -172,7 +174,7 @@ async function actDeadlines(
     .withTables<RecordTables>()
     .selectFrom('council.deliberation as d')
     .innerJoin('council.item as i', 'i.id', 'd.item_id')
-    .select(['d.id', 'd.slug', 'd.item_id', 'i.title_fr', 'i.title_en'])
+    .select(['d.id', 'd.slug', 'd.item_id', 'i.rank', 'i.title_fr', 'i.title_en'])
     .where('d.sitting_id', '=', sitting.id)
     .orderBy('i.rank')
     .orderBy('d.slug')
@@ -189,6 +191,7 @@ async function actDeadlines(
     return {
       slug: row.slug,
       title: titleSaid(row.title_fr, row.title_en),
+      rank: row.rank,
       isRejected: outcome === 'rejected' || outcome === 'not_adopted',
       publicity,
       deadlines: [

@@ -84,7 +84,7 @@ export const committeeWords = {
     en: 'The committee’s secretariat manages the meeting notice, attendance, votes and minutes.',
   },
   toConvocation: { fr: 'Préparer et convoquer', en: 'Prepare the meeting notice' },
-  toSecretariat: { fr: 'Tenir la séance', en: 'Run the meeting' },
+  toSecretariat: { fr: 'Tenir la séance', en: 'Hold the meeting' },
   toMinutes: { fr: 'Lire le procès-verbal', en: 'Read the minutes' },
   minutesHold: {
     fr: 'Le procès-verbal indique l’ordre du jour et l’heure des arrivées, des départs et des déports.',

@@ -1,6 +1,6 @@
 // What a dossier still waits for around its council's vote, and from whom.
 import type { VNode } from 'preact';
-import { deliberationsOf, readPublishedExtract } from '#council/public.ts';
+import { deliberationsOf, readPublishedExtract, referenceOf } from '#council/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -48,7 +48,7 @@ async function awaitedAfterVote(
   for (const held of await deliberationsOf(ctx, `label/candidature/${id}`)) {
     if (held.standing === 'historical' || !adopted.some((one) => one.id === held.id)) continue;
     if (!(await readPublishedExtract(ctx, held.id, 'fr')))
-      extracts.push({ text: w.extract(held.assembly.name) });
+      extracts.push({ text: w.extract(held.assembly.name, referenceOf(held, lang)) });
   }
   const votes = notes.filter(({ vote }) => vote === null).map(({ note }) => ({ text: w.vote(note.council) }));
   const isFiled = isExternal ? (await externalCall(ctx, id))?.filed_on : state !== 'draft';

@@ -94,7 +94,7 @@ story(
     assert.equal(changed.resolutionId, null);
     assert.ok(voted.wording.en, 'its translation stays');
     (await team.get(`/candidatures/${slug}/dossier`)).shows(
-      filled(awaitedWords.extract, voted.owner),
+      filled(awaitedWords.extract, voted.owner, 'n° 2026-001'),
       filled(awaitedWords.notVoted, voted.owner),
       awaitedWords.fromLead,
     );

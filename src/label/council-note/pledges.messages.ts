@@ -47,8 +47,10 @@ export const awaitedWords = {
   fromTeam: { fr: 'De votre équipe :', en: 'From your team:' },
   fromLead: { fr: 'De la personne responsable du territoire :', en: 'From the territory’s lead:' },
   extract: {
-    fr: (council: string) => `Du secrétariat (${council}) : la publication de l’extrait de la délibération.`,
-    en: (council: string) => `From the clerk (${council}): the published extract of the resolution.`,
+    fr: (council: string, which: string) =>
+      `Du secrétariat (${council}) : la publication de l’extrait de la délibération (${which}).`,
+    en: (council: string, which: string) =>
+      `From the clerk (${council}): the published extract of the resolution (${which}).`,
   },
   vote: {
     fr: (council: string) => `D’une autre assemblée (${council}) : son vote.`,

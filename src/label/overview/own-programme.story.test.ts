@@ -203,7 +203,7 @@ for (const way of ['a colleague signs', 'the chain is shortened'])
     await fileCandidature(own);
     const bruno = await own.user('Bruno');
     await examine(bruno);
-    await bruno.follow('Mon espace', 'Rédiger la décision', 'Rédiger le projet');
+    await bruno.follow('Mon espace', 'Rédiger la décision', 'Rédiger la décision');
     await bruno.submit('Enregistrer et transmettre', grant);
     const twice = await own
       .visitor('Bruno')

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
-import { OutcomeBadge } from '#council/parts.tsx';
-import { hasSides } from '#council/public.ts';
+import { CountBar, OutcomeBadge } from '#council/parts.tsx';
+import { hasSides, referenceOf } from '#council/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatDay } from '#kit/dates/instant.ts';
@@ -9,7 +9,6 @@ import type { Visit } from '#kit/http/visit.ts';
 import { Unknown } from '#kit/ui/fact.tsx';
 import { Card, CardColumns, CardRows } from '#kit/ui/record/card.tsx';
 import { FigureRow, type RowFigure } from '#kit/ui/record/figure-row.tsx';
-import { PartsBar } from '#kit/ui/record/parts-bar.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { Logo } from '#register/parts.tsx';
 import { AreaLink } from '../../core/area-link.component.tsx';
@@ -152,27 +151,26 @@ function Supporters({
   );
 }
 
-const senses = [
-  ['for', 'for'],
-  ['against', 'against'],
-  ['abstain', 'abstention'],
-] as const;
-
 /** The bar is drawn only if its three counts are known, and they are then not said again. */
 export function Vote({ visit, vote, change, at }: ShownVote & { readonly visit: Visit }): VNode {
   const { lang } = visit;
-  const parts = senses.flatMap(([sense, tone]) => {
-    const { value } = vote.counts[sense];
-    return value === null ? [] : { label: overviewWords[sense][lang], value, text: String(value), tone };
-  });
-  const name = [vote.assembly.name, vote.date && formatPartialDate(vote.date, lang)]
+  const { counts, others } = vote;
+  const counted = {
+    for: counts.for.value ?? 0,
+    against: counts.against.value ?? 0,
+    abstain: counts.abstain.value ?? 0,
+    blank: others?.blank ?? 0,
+    null: others?.null ?? 0,
+  };
+  const isKnown = [counts.for, counts.against, counts.abstain].every(({ value }) => value !== null);
+  const name = [vote.assembly.name, vote.date && formatPartialDate(vote.date, lang), referenceOf(vote, lang)]
     .filter(Boolean)
     .join(', ');
   const isInForce = change !== 'withdrawn';
-  const isDrawn = isInForce && hasSides(vote) && parts.length === senses.length;
+  const isDrawn = isInForce && hasSides(vote) && isKnown;
   return (
     <div class="stack" data-gap="small">
-      {isDrawn && <PartsBar parts={parts} />}
+      {isDrawn && <CountBar lang={lang} counted={counted} />}
       <p class="field-hint">
         {isInForce ? (
           <AreaLink visit={visit} path={`/conseil/deliberations/${vote.slug}`}>

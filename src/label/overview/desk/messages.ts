@@ -48,8 +48,5 @@ export const overviewWords = {
   },
   vote: { fr: 'Vote du conseil', en: 'Council vote' },
   noVote: { fr: 'Aucun vote n’est enregistré.', en: 'No vote is recorded.' },
-  for: { fr: 'Pour', en: 'For' },
-  against: { fr: 'Contre', en: 'Against' },
-  abstain: { fr: 'Abstentions', en: 'Abstentions' },
   history: { fr: 'Historique', en: 'History' },
 } as const;
