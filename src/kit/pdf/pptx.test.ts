@@ -2,9 +2,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { XmlDocument } from 'libxml2-wasm';
 import { pptxParts, pptxText } from '../../../test/harness/pptx-text.ts';
+import { hasSchemaOrSkip } from '../../../test/harness/schemas.ts';
+import { xsdFaults } from '../../../test/harness/xml-validator.ts';
 import type { FileStore } from '../files/file-store.ts';
 import { renderPptx } from './pptx.ts';
-import { chartNumbers } from './pptx-chart.ts';
 import type { Slide } from './slides.ts';
 
 const noFiles = { get: async () => null } as unknown as FileStore;
@@ -30,19 +31,65 @@ test('typed texts stay texts, in the slides, the notes and the charts’ workboo
     assert.match(part(slide), /type="title".*?<a:t>=1\+1 &lt;&amp;&gt;/s);
 });
 
-test('a chart’s numbers are those that are printed, in one unit', () => {
-  const numbers = (...bars: [number, string][]): unknown =>
-    chartNumbers(bars.map(([value, text]) => ({ label: '', value, text })));
-  assert.deepEqual(numbers([0.654, '65 %'], [0.2, '20 %'], [0, '0 %']), {
-    values: [65, 20, 0],
-    format: '[$-40C]#,##0"\u00a0%"',
-  });
-  assert.deepEqual(numbers([5947e8, '5,95 Md€'], [111e8, '111 M€']), {
-    values: [5947, 111],
-    format: '[$-40C]#,##0"\u00a0M€"',
-  });
-  assert.deepEqual(numbers([1829.94, '1\u202f829,9'], [9.12, '9,1']), {
-    values: [1829.9, 9.1],
-    format: '[$-40C]#,##0.0',
-  });
+const bars = [
+  { label: 'Paris', value: 3_120_000_000, text: '3,12 Md€' },
+  { label: 'Ici', value: 850_000.5, text: '850 k€', isHighlighted: true },
+];
+
+async function sampleParts() {
+  const slides: Slide[] = [
+    { kind: 'cover', title: 'Titre', lines: [], picture: null, source: '' },
+    { kind: 'chart', title: 'Fonds', isUpright: false, items: bars, unit: '€', source: '' },
+    { kind: 'dots', title: 'Part', lit: 16, all: 67, value: '16', label: 'sur 67', source: '' },
+    { kind: 'chart', title: 'Un seul', isUpright: true, items: bars.slice(1), source: '' },
+  ];
+  return new Map(pptxParts(await renderPptx({ title: 'T', footer: '', colour: null, slides }, [], noFiles)));
+}
+
+const partsNamed = (parts, names) => [...parts].flatMap(([name, xml]) => (names.test(name) ? xml : []));
+
+test('a chart prints the texts that the PDF prints, over a workbook of its values', async () => {
+  const parts = await sampleParts();
+  const [chart, second] = partsNamed(parts, /charts\/chart\d+\.xml$/);
+  assert.deepEqual(chart.match(/(?<=<a:t>)[^<]+/g), ['3,12 Md€', '850 k€']);
+  assert.deepEqual(second.match(/(?<=<a:t>)[^<]+/g), ['850 k€']);
+  assert.deepEqual(chart.match(/(?<=<c:v>)[^<]+/g), ['Valeur (€)', 'Paris', 'Ici', '3120000000', '850000.5']);
+  assert.doesNotMatch(chart, /multiLvl|c:lvl/);
+  assert.match(partsNamed(parts, /sheet1\.xml$/)[0], /<v>3120000000<\/v>.*<v>850000\.5<\/v>/s);
+  assert.match(partsNamed(parts, /table1\.xml$/)[0], / ref="A1:B3" /);
+  assert.match(parts.get('ppt/slides/slide2.xml'), /descr="Paris\s: 3,12 Md€\s; Ici\s: 850 k€"/);
 });
+
+test('every declared part exists, a slide’s ids differ, and dots are one decoration', async () => {
+  const parts = await sampleParts();
+  for (const name of parts.get('[Content_Types].xml').match(/(?<=PartName="\/)[^"]+/g))
+    assert.ok(parts.has(name), name);
+  for (const slide of partsNamed(parts, /slides\/slide\d+\.xml$/)) {
+    const ids = slide.match(/(?<=<p:cNvPr id=")\d+/g);
+    assert.equal(new Set(ids).size, ids.length);
+  }
+  const groups = parts.get('ppt/slides/slide3.xml').match(/<p:grpSp>.*?<\/p:grpSp>/gs);
+  assert.deepEqual(
+    groups.map((group) => [group.match(/<p:sp>/g).length, group.match(/<adec:decorative/g).length]),
+    [[67, 68]],
+  );
+});
+
+const schemas = [
+  ['ecma-376/pml.xsd', /^ppt\/(?:presentation|(?:slide|notes)\w*\/\w+)\.xml$/],
+  ['ecma-376/dml-chart.xsd', /^ppt\/charts\/\w+\.xml$/],
+  ['ecma-376/dml-main.xsd', /^ppt\/theme\/\w+\.xml$/],
+];
+
+if (hasSchemaOrSkip('ecma-376/pml.xsd', 'the parts pass the ECMA-376 schemas'))
+  test('the parts pass the ECMA-376 schemas, but for the place of the notes’ master', async () => {
+    const parts = await sampleParts();
+    for (const [schema, names] of schemas) {
+      const own = partsNamed(parts, names);
+      assert.ok(own.length > 0);
+      for (const xml of own) {
+        const checked = xml.replace(/<p:notesMasterIdLst>.*<\/p:notesMasterIdLst>/, '');
+        assert.deepEqual(xsdFaults(schema, Buffer.from(checked)), []);
+      }
+    }
+  });

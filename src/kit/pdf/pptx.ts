@@ -1,9 +1,8 @@
 // A deck for PowerPoint or Impress, in French. Its titles are placeholders, and its texts and charts can be edited.
-import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import type library from 'pptxgenjs';
 import type { FileStore } from '../files/file-store.ts';
 import { xmlCharacters } from '../formats/xml.ts';
-import { chartNumbers } from './pptx-chart.ts';
+import { decorationNames, repairedPptx } from './pptx-repairs.ts';
 import { barColours } from './slide-charts.ts';
 import { drawSlides, numberArea } from './slide-layout.ts';
 import {
@@ -28,13 +27,13 @@ function textStyle({ size, colour, isBold, align, valign }: TextShape): library.
   return { fontSize, color: hex(colour), bold: isBold, align, valign, margin: 0, lang: 'fr-FR' };
 }
 
-function addChart(slide: library.default.Slide, chart: ChartShape, title: string): void {
-  const { values, format } = chartNumbers(chart.items);
+function addChart(slide: library.default.Slide, chart: ChartShape): void {
+  const values = chart.items.map(({ value }) => value ?? Number.NaN);
   // The workbook would leave out a blank label, and shift the others.
   const labels = chart.items.map(({ label }) => xmlCharacters(label).trim() || '?');
-  slide.addChart('bar', [{ name: 'Valeur', labels, values }], {
+  slide.addChart('bar', [{ name: chart.unit ? `Valeur (${chart.unit})` : 'Valeur', labels, values }], {
     ...inches(chart),
-    altText: xmlCharacters(title),
+    altText: xmlCharacters(chart.items.map(({ label, text }) => `${label}\u00a0: ${text}`).join('\u00a0; ')),
     barDir: chart.isUpright ? 'col' : 'bar',
     barGapWidthPct: 45,
     chartColors: barColours(chart).map(hex),
@@ -50,7 +49,6 @@ function addChart(slide: library.default.Slide, chart: ChartShape, title: string
     dataLabelPosition: 'outEnd',
     dataLabelFontSize: 18,
     dataLabelColor: hex(inks.text),
-    dataLabelFormatCode: format,
   });
 }
 
@@ -64,20 +62,27 @@ function addImage(slide: library.default.Slide, image: ImageShape): void {
     sizing: { type: 'cover', w, h },
     data: `image/${image.format};base64,${image.bytes.toString('base64')}`,
     altText: xmlCharacters(image.alt) || ' ',
+    ...(image.alt === '' && { objectName: decorationNames.other }),
   });
 }
 
-function addShape(slide: library.default.Slide, shape: Shape, title: string): void {
-  if (shape.kind === 'chart') addChart(slide, shape, title);
+function addShape(slide: library.default.Slide, shape: Shape): void {
+  if (shape.kind === 'chart') addChart(slide, shape);
   else if (shape.kind === 'image') addImage(slide, shape);
   else if (shape.kind === 'box') {
     const options = { ...inches(shape), fill: { color: hex(shape.fill) }, rectRadius: shape.radius / 72 };
-    slide.addShape(shape.radius > 0 ? 'roundRect' : 'rect', options);
+    const isDot = shape.w === shape.h && 2 * shape.radius >= shape.w;
+    const objectName = decorationNames[isDot ? 'dot' : 'other'];
+    slide.addShape(shape.radius > 0 ? 'roundRect' : 'rect', { ...options, objectName });
   } else if (shape.role === 'title')
     slide.addText([{ text: xmlCharacters(shape.text), options: textStyle(shape) }], { placeholder: 'title' });
   // The layout numbers the slides, so that the numbers follow when they are moved.
   else if (shape.role !== 'number')
-    slide.addText(xmlCharacters(shape.text), { ...inches(shape), ...textStyle(shape) });
+    slide.addText(xmlCharacters(shape.text), {
+      ...inches(shape),
+      ...textStyle(shape),
+      ...(shape.role === 'decoration' && { objectName: decorationNames.other }),
+    });
 }
 
 function defineLayout(pptx: library.default, name: string, { fill, shapes }: DrawnSlide): void {
@@ -103,21 +108,6 @@ function defineLayout(pptx: library.default, name: string, { fill, shapes }: Dra
   });
 }
 
-/** The library writes a slide's notes as one paragraph, in English. */
-function withFrenchNotes(file: Uint8Array): Uint8Array {
-  const parts = unzipSync(file);
-  const nextParagraph = '</a:t></a:r></a:p><a:p><a:r><a:rPr lang="fr-FR"/><a:t>';
-  for (const [name, bytes] of Object.entries(parts)) {
-    if (name.endsWith('/')) delete parts[name];
-    if (!/notesSlide\d+\.xml$/.test(name)) continue;
-    const xml = strFromU8(bytes).replace(/(?<=<a:t>)[^<]*/g, (text) =>
-      text.replaceAll('\r\n', nextParagraph),
-    );
-    parts[name] = strToU8(xml.replaceAll(' lang="en-US"', ' lang="fr-FR"'));
-  }
-  return zipSync(parts);
-}
-
 /** `notes` has the speaker's text for each slide. */
 export async function renderPptx(
   deck: SlideDeck,
@@ -135,13 +125,15 @@ export async function renderPptx(
   });
   pptx.theme = { headFontFace: fontFace, bodyFontFace: fontFace };
   const layouts = new Set<string>();
-  for (const [at, drawn] of (await drawSlides(deck, store)).entries()) {
+  const slides = await drawSlides(deck, store);
+  for (const [at, drawn] of slides.entries()) {
     const masterName = drawn.fill === inks.white ? 'Titre et image' : 'Couverture';
     if (!layouts.has(masterName)) defineLayout(pptx, masterName, drawn);
     layouts.add(masterName);
     const slide = pptx.addSlide({ masterName });
-    for (const shape of drawn.shapes) addShape(slide, shape, deck.slides[at]?.title ?? '');
+    for (const shape of drawn.shapes) addShape(slide, shape);
     slide.addNotes(xmlCharacters(notes[at] ?? ''));
   }
-  return withFrenchNotes((await pptx.write({ outputType: 'uint8array' })) as Uint8Array);
+  const charts = slides.flatMap(({ shapes }) => shapes.filter((shape) => shape.kind === 'chart'));
+  return repairedPptx((await pptx.write({ outputType: 'uint8array' })) as Uint8Array, charts);
 }

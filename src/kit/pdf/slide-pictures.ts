@@ -246,6 +246,7 @@ export function pictureOf(
           ...area,
           isUpright: slide.isUpright,
           items: slide.items,
+          unit: slide.unit,
           colour: materials.highlight,
         },
       ];

@@ -31,6 +31,7 @@ export interface ChartShape extends Area {
   readonly kind: 'chart';
   readonly isUpright: boolean;
   readonly items: readonly SlideBar[];
+  readonly unit?: string | undefined;
   /** Of the highlighted bars. */
   readonly colour: string;
 }

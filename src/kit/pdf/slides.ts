@@ -54,7 +54,13 @@ type SlideContent =
       readonly total: string;
     }
   | { readonly kind: 'figures'; readonly items: readonly (SlideFigure & { readonly note: string })[] }
-  | { readonly kind: 'chart'; readonly isUpright: boolean; readonly items: readonly SlideBar[] }
+  /** `unit` is that of the bars' values, such as « € ». */
+  | {
+      readonly kind: 'chart';
+      readonly isUpright: boolean;
+      readonly items: readonly SlideBar[];
+      readonly unit?: string;
+    }
   | ({ readonly kind: 'dots'; readonly lit: number; readonly all: number } & SlideFigure)
   | { readonly kind: 'bands'; readonly items: readonly SlideBand[] }
   | { readonly kind: 'profiles'; readonly items: readonly SlideProfile[] }

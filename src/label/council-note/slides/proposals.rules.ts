@@ -50,6 +50,13 @@ export function footOf({ note }: Pick<Finding, 'note'>): Pick<Slide, 'source' | 
   return { source, definition: note.definition.fr };
 }
 
+/** A chart's workbook holds euros and percentages. */
+const slideUnits = {
+  count: { unit: '', factor: 1 },
+  cents: { unit: '€', factor: 0.01 },
+  share: { unit: '%', factor: 100 },
+} as const;
+
 export function findingProposal(finding: Finding): Proposal {
   const { picture } = finding;
   const words = {
@@ -78,13 +85,20 @@ export function findingProposal(finding: Finding): Proposal {
     }));
     return proposal({ ...words, kind: 'bands', items });
   }
+  const { unit, factor } = slideUnits[picture.unit ?? 'count'];
   const items = picture.items.map(({ label, value, text, isHighlighted = false }) => ({
     label: label.fr,
-    value,
+    value: Number((value * factor).toFixed(2)),
     text: text.fr,
     isHighlighted,
   }));
-  return proposal({ ...words, kind: 'chart', isUpright: picture.kind === 'columns', items });
+  return proposal({
+    ...words,
+    kind: 'chart',
+    isUpright: picture.kind === 'columns',
+    items,
+    ...(unit && { unit }),
+  });
 }
 
 interface ChampionsContext {

@@ -139,7 +139,11 @@ function rankFinding(comparison: Comparison, measure: Measure): Finding[] {
         fr: `${measure.name.fr}, ${isComposite ? 'face à' : 'parmi les'} ${count.fr} ${names.fr}, selon ${listName(comparison).fr}${isCut ? '\u00a0: les six en tête, puis le territoire' : ''}`,
         en: `${measure.name.en}, ${isComposite ? 'against' : 'among the'} ${count.en} ${names.en}, according to ${listName(comparison).en}${isCut ? ': the top six, then the territory' : ''}`,
       },
-      picture: { kind: 'bars', items: rankedBars(comparison, drawn, measure) },
+      picture: {
+        kind: 'bars',
+        items: rankedBars(comparison, drawn, measure),
+        ...(measure.period && { unit: 'cents' }),
+      },
       caveat: joined(
         perimeterCaveat(comparison),
         closeCaveat(comparison, measure),
@@ -172,7 +176,7 @@ function shareBars(comparison: Comparison, { at }: TagShare): Pick<Finding, 'pic
   const large = group.filter(({ tally }) => tally.companies >= comparedMin);
   const whole = { label: benchmarkWords.wholeList, value: of(country), text: shareText(of(country)) };
   const items = barsOf(comparison, leaders(own, large, of, barsMax - 1), { of, text: shareText });
-  return { picture: { kind: 'bars', items: [...items, whole] } };
+  return { picture: { kind: 'bars', items: [...items, whole], unit: 'share' } };
 }
 
 /** One place may fill most of a list. Says the share elsewhere, if the territory then stands out much less. */

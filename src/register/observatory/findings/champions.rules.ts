@@ -113,6 +113,7 @@ export function championsFinding(
       },
       picture: {
         kind: 'bars',
+        ...(topic === 'funds' && { unit: 'cents' }),
         items: [
           { label: ownLabel, value: part, text: amount, isHighlighted: true },
           { label: othersLabel, value: rest, text: text(rest) },

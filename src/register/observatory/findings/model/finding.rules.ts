@@ -18,7 +18,12 @@ export interface PictureItem {
 
 /** Items are drawn in their order: `columns` go from the earliest date to the latest. `dots` shows "16 of 67". */
 export type FindingPicture =
-  | { readonly kind: 'bars' | 'columns' | 'steps'; readonly items: readonly PictureItem[] }
+  | {
+      readonly kind: 'bars' | 'columns' | 'steps';
+      readonly items: readonly PictureItem[];
+      /** Of the values, unless they are counts. A share is between 0 and 1. */
+      readonly unit?: 'cents' | 'share';
+    }
   | { readonly kind: 'dots'; readonly count: number; readonly total: number };
 
 export interface FindingNote {
