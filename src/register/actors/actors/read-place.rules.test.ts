@@ -45,7 +45,7 @@ test('an address gives its town', () => {
   });
 });
 
-test('a street, a region or a business district is no town', () => {
+test('a street or a region is no town', () => {
   const texts = [
     '3 route de Nantes',
     '3 rue Saint-Denis',
@@ -54,10 +54,22 @@ test('a street, a region or a business district is no town', () => {
     '3 avenue d’Italie',
     '3 rue du Faubourg Saint-Denis',
     'Bretagne',
-    'Paris La Défense',
+    'Marne-la-Vallée',
+    '3 rue de la Défense',
   ];
   assert.equal(read({ address: '3 route de Nantes' }), '');
   assertTexts('commune', Object.fromEntries(texts.map((text) => [text, 'COMMUNE_UNRESOLVED'])));
+});
+
+test('a business district counts where it lies', () => {
+  assertTexts('commune', {
+    'Paris La Défense': '92062 COMMUNE_READ_AS',
+    '92925 PARIS LA DEFENSE CEDEX': '92062 COMMUNE_READ_AS',
+    '06904 SOPHIA ANTIPOLIS CEDEX': '06152 COMMUNE_READ_AS',
+    '78067 ST QUENTIN EN YVELINES CEDEX': '78423 COMMUNE_READ_AS',
+    '91940 COURTABŒUF CEDEX': '91692 COMMUNE_READ_AS',
+    '77447 MARNE LA VALLEE CEDEX 2': '77083 COMMUNE_READ_AS',
+  });
 });
 
 test('namesakes are settled by the row, the perimeter, then a far larger population', () => {

@@ -112,7 +112,9 @@ const tagHeading = /\b(?:mots? cles?|key ?words?|tags?|technologies)\b/;
 /** A row that an import would refuse or set aside, such as a total or a closed company, gives none. */
 export async function companiesOfFile(file: NationalFile): Promise<FileCompany[]> {
   const { locations, terms, today, scratch } = file;
-  const list = await listRows(withPauses(readRows(file.rows, terms, locations)), scratch);
+  const read = await listRows(withPauses(readRows(file.rows, terms, locations)), scratch);
+  // Only companies are counted, and one SIREN is one company, whatever names its sites have.
+  const list = { ...read, sharedSirens: new Set<string>() };
   const nobody = { actors: new ActorIndex([]), contactsOf: async () => new Map() };
   const readHeadOffice = headOfficeReader(terms.columns);
   const tagged = terms.columns.filter(

@@ -11,7 +11,7 @@ import { onPeople, type World } from '../../../../test/harness/world.ts';
 import { type Finding, sentenceOf } from '../findings/model/finding.rules.ts';
 import { comparisonPath } from './comparison.rules.ts';
 import { comparisonWords, peersRefusals } from './page.messages.ts';
-import { benchmarkFindings } from './queries.ts';
+import { benchmarkFindings, readComparisons } from './queries.ts';
 import { benchmarkWords } from './words.rules.ts';
 
 /** By key, without the list's number. */
@@ -142,6 +142,23 @@ onPeople('a sum of rounds is not published once one of its amounts is hidden', a
   await lead.send(page.form(selectedFigureWords.save), { figures: ['funding'], visibility: 'confidential' });
   assert.deepEqual(await published(), [true, false]);
   (await lead.get(comparisonPath)).shows(comparisonWords.hasHidden);
+});
+
+onPeople('the rows of a company count once, by its SIREN or by its name and funds', async (world) => {
+  const lead = await leadInGrenoble(world);
+  const [heading, ...rows] = nationalList().split('\n');
+  const sites = [
+    'Orvanne;Lyon;health;€7m;999000003',
+    'Usine de Bron;Bron;health;€7m;999000003',
+    'Tarvelo;Lyon;health;€5m;',
+    'Tarvelo;Vénissieux;health;€5m;',
+    'Kelvo;Lyon;health;€2m;',
+    'Kelvo;Villeurbanne;health;€3m;',
+  ];
+  await importPublicList(lead, [`${heading};SIREN`, ...rows.map((row) => `${row};`), ...sites].join('\n'));
+  const [{ group }] = await readComparisons(world.ctx);
+  const { companies, raised } = group.find(({ name }) => name === 'Métropole de Lyon').tally;
+  assert.deepEqual([companies, raised.all.cents], [12 + 4, (12 + 7 + 5 + 2 + 3) * 1e8]);
 });
 
 onPeople('a list without a local company is imported for its counts, and gives no finding', async (world) => {
