@@ -107,7 +107,7 @@ async function loadProgress(ctx: Ctx): Promise<Progress> {
   return { states, isStopped: stopped.includes(state) };
 }
 
-/** The events of the findings that a person kept or removed. The example's own have no author, or were reworded. */
+/** The events of the findings that a person kept or removed. The example's own have no author, or were given a title. */
 async function findingChoices({ db }: Ctx): Promise<string[]> {
   const { rows } = await sql<{ event: string }>`select event from journal.entry
     where subject = ${`register/kept_finding/${territoryId}`} and mandate_id is not null

@@ -45,8 +45,8 @@ export const slideWords = {
     en: 'One claim and one picture on each slide. Write in French.',
   },
   findingTitle: {
-    fr: 'Son titre est un constat. Il se reformule sur la page des constats, où ses chiffres suivent les données.',
-    en: 'Its title is a finding. Reword it on the findings page, where its figures follow the data.',
+    fr: 'Son titre est celui d’un constat. Il s’écrit sur la page des constats, où ses chiffres suivent les données.',
+    en: 'Its title is a finding’s. Write it on the findings page, where its figures follow the data.',
   },
   claim: { fr: 'Titre', en: 'Title' },
   claimHint: {

@@ -146,9 +146,10 @@ async function landscapeProposal(
 
 async function directoryProposals(ctx: Ctx): Promise<Proposal[]> {
   const [kept, leaders] = [await keptFindings(ctx), await readLeaders(ctx)];
-  // With figures in its sentence, the chain needs its own picture: the landscape counts other organisations.
+  // With figures in its sentence, or under a title, the chain needs its own picture: the landscape counts other organisations.
   const chain = kept.find(
-    (one) => one.kind === 'chain' && leaders.hasLayers && !/\d/.test(sentenceOf(one, 'fr')),
+    (one) =>
+      one.kind === 'chain' && leaders.hasLayers && !one.statement?.fr && !/\d/.test(sentenceOf(one, 'fr')),
   );
   const share = kept.find((one) => one.key === 'champions-funds' && leaders.companies.length > 0);
   const read = new Map(

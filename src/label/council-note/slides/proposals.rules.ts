@@ -70,7 +70,7 @@ export function findingProposal(finding: Finding): Proposal {
     minutes: 2,
     notes: [words.remark],
     isFinding: true,
-    ...(!finding.caveat && { topic: 'Le territoire' }),
+    ...(!finding.caveat && !finding.statement?.fr && { topic: 'Le territoire' }),
   });
   if (picture.kind === 'dots') {
     const { lit, all } = dotsOf(picture);

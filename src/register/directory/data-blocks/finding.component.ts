@@ -5,7 +5,12 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { bareSvg } from '#kit/http/svg-file.tsx';
 import { findingWords } from '#register/observatory/findings/messages.ts';
 import { type Finding, sentenceOf } from '#register/observatory/findings/model/finding.rules.ts';
-import { datedSource, itemsOf, remarkText } from '#register/observatory/findings/model/shown.rules.ts';
+import {
+  captionText,
+  datedSource,
+  itemsOf,
+  remarkText,
+} from '#register/observatory/findings/model/shown.rules.ts';
 import { findingSketch } from '#register/observatory/findings/model/sketch.component.tsx';
 import { keptFinding, keptFindings } from '#register/observatory/findings/queries.ts';
 import { type BlockChoice, type BlockTexts, type DirectoryBlock, findingPrefix } from './rules.ts';
@@ -33,7 +38,7 @@ export function findingChart(finding: Finding, today: string): DirectoryBlock {
       note: one.note?.[lang] ?? '',
       ...(one.isHighlighted && { isHighlighted: true }),
     })),
-    caption: finding.caption[lang],
+    caption: captionText(finding, lang),
     ...(finding.caveat && { caveat: finding.caveat[lang] }),
     remark: remarkText(finding, lang),
     definition: note.definition[lang],

@@ -234,7 +234,9 @@ export const workspace: SourceWithCards = {
         countDoubts(ctx, civilDay(ctx.now())),
       ]);
     const stale = [...staleByKind.values()].reduce((a, b) => a + b, 0);
-    const withdrawn = (await noneIfMemoryShort(checkedFindings(ctx))).filter((one) => one.withdrawal);
+    const withdrawn = (await noneIfMemoryShort(checkedFindings(ctx))).filter(
+      (one) => one.withdrawal || one.isTitleStale,
+    );
     return [
       ...queue(accessReviewPath, (await readUnreviewedAccess(ctx)).length, mergeAccessWords.reviewTitle),
       ...queue(addressQuestionsPath, (await readAddressQuestions(ctx)).length, addressQuestionWords.title),

@@ -10,7 +10,7 @@ import { found } from '#kit/http/stop.ts';
 import { registerPermissions } from '#register/actors/core/permissions.ts';
 import { owned, territoryOf } from '#register/actors/core/territory.queries.ts';
 import { type Finding, inBoth, sentenceOf } from './model/finding.rules.ts';
-import { type Rewording, reworded } from './rewording.rules.ts';
+import { type Title, withTitle } from './title.rules.ts';
 
 type Done = Promise<Result<null, Repeated>>;
 
@@ -30,13 +30,13 @@ function insertLast(
   tx: Tx,
   ctx: Ctx,
   finding: Finding,
-  rewording: Rewording | null,
+  title: Title | null,
   isEdit: boolean,
 ): Promise<unknown> {
-  const lastRead = inBoth((lang) => sentenceOf(reworded(finding, rewording), lang));
+  const lastRead = inBoth((lang) => sentenceOf(withTitle(finding, title), lang));
   return sql`insert into register.kept_finding (id, territory_id, key, position, last_read, rewording)
     select ${newId(ctx.now())}::uuid, ${territoryOf(ctx)}, ${finding.key}, coalesce(max(position), 0) + 1,
-      ${JSON.stringify(lastRead)}::jsonb, ${rewording && JSON.stringify(rewording)}::jsonb
+      ${JSON.stringify(lastRead)}::jsonb, ${title && JSON.stringify(title)}::jsonb
     from register.kept_finding where ${owned(ctx)}
     on conflict on constraint kept_finding_once
     do ${isEdit ? sql`update set last_read = excluded.last_read, rewording = excluded.rewording` : sql`nothing`}`.execute(
@@ -51,16 +51,9 @@ export function keepFindings(ctx: Ctx, findings: readonly Finding[], once: strin
   });
 }
 
-/** Keeps a proposal in these words, or in Totem's with null. */
-export function rewordFinding(
-  ctx: Ctx,
-  proposal: Finding,
-  rewording: Rewording | null,
-  once: string | null,
-): Done {
-  return change(ctx, 'territory_finding.edited', once, (tx) =>
-    insertLast(tx, ctx, proposal, rewording, true),
-  );
+/** Keeps a proposal under this title, or without one. */
+export function saveTitle(ctx: Ctx, proposal: Finding, title: Title | null, once: string | null): Done {
+  return change(ctx, 'territory_finding.edited', once, (tx) => insertLast(tx, ctx, proposal, title, true));
 }
 
 export function removeFinding(ctx: Ctx, key: string, once: string): Done {

@@ -75,25 +75,27 @@ onPeople(
 );
 
 onPeople(
-  'a reworded finding is withdrawn when the data changes its claim, and the team is told',
+  'a title stands above the statement, leaves when the claim changes, and the team is told',
   async (world) => {
     const { lead, page } = await keepThree(world);
     const form = cardOf(page, sentence).form(w.save);
-    const refused = await lead.send(form, { fr: '40 pépites', en: '{count} gems' });
-    assert.deepEqual(refused.refusals(findingRefusals), { en: 'NO_BRACES' });
-    const unknown = await lead.send(form, { fr: '40 pépites' });
-    assert.deepEqual(unknown.refusals(findingRefusals), { fr: 'UNKNOWN_NUMBER' });
-    unknown.shows('le nombre 40.');
-    await lead.send(form, { fr: '4 <pépites> sur 11 sortent des labos', en: '4 gems come from our labs' });
+    form.shows('{count} pour « 4 »');
+    const refused = await lead.send(form, { fr: '4 pépites', en: '{gems} gems' });
+    assert.deepEqual(refused.refusals(findingRefusals), { fr: 'TYPED_NUMBER', en: 'UNKNOWN_FIGURE' });
+    refused.shows('« {gems} »');
+    await lead.send(form, { fr: '{count} <pépites> sur {total} sortent des labos', en: '{count} gems' });
     const visitor = world.visitor();
-    (await visitor.get(`/en${publicFindingPath(key)}`)).shows('4 gems come from our labs');
+    (await visitor.get(`/en${publicFindingPath(key)}`)).shows('4 gems', '4 companies were spun off');
+    for (const path of ['/territoire', '/presse'])
+      (await visitor.get(path)).shows('4 <pépites> sur 11', sentence, 'C’est un minimum');
 
     await close(lead, 0);
     (await visitor.get(publicFindingPath(key))).shows('3 <pépites> sur 10 sortent des labos');
     await saveForm(lead, '/acteurs/nouveau', { name: 'Lumo', kind: 'startup', commune: 'Grenoble' });
-    (await visitor.get(publicFindingPath(key))).withStatus(404);
+    const alone = sentence.replace('4', '3');
+    (await visitor.get(publicFindingPath(key))).shows(alone).lacks('pépites');
     const told = await lead.follow(await lead.get('/mon-espace'), `${w.task.fr} (1)`);
-    await lead.send(told.find('region', w.withdrawn).shows(withdrawalWords.changed).form(w.save));
+    await lead.send(cardOf(told, alone).shows(w.staleTitle).form(w.save));
     (await visitor.get(publicFindingPath(key))).shows('3 <pépites> sur 11 sortent des labos');
     (await lead.get('/mon-espace')).lacks(w.task);
 
@@ -145,7 +147,8 @@ onPeople('confidential figures and team-only companies change no finding', async
 });
 
 onPeople('a report and a mailing take a kept finding, and a published report keeps it', async (world) => {
-  const { lead } = await keepThree(world);
+  const { lead, page } = await keepThree(world);
+  await lead.send(cardOf(page, sentence).form(w.save), { fr: 'Nos labos essaiment' });
   await saveForm(lead, '/acteurs/alvea/contacts/nouveau', { email: 'ana@exemple.invalid' });
   await deliveredMail(world);
   const write = async (): Promise<SeenPage> =>
@@ -157,13 +160,17 @@ onPeople('a report and a mailing take a kept finding, and a published report kee
   const [mail] = await deliveredMail(world);
   assert.match(
     mail?.text.replace(/\s/g, ' ') ?? '',
-    /4 entreprises sont issues.*Source.*11.*C’est un minimum/,
+    /Nos labos essaiment.*Source.*11.*4 entreprises sont issues.*C’est un minimum/,
   );
 
   (await draftReport(lead, 2023)).lacks(sentence);
   await publishReport(lead, await draftReport(lead, 2026));
   await close(lead, 0, 1);
-  (await world.visitor().get('/rapports-annuels/2026')).shows(sentence, 'C’est un minimum');
+  (await world.visitor().get('/rapports-annuels/2026')).shows(
+    'Nos labos essaiment',
+    sentence,
+    'C’est un minimum',
+  );
   (await write()).shows(linkWords.unpublished).lacks(sentence);
 });
 

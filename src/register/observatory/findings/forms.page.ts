@@ -7,13 +7,13 @@ import type { FormField } from '#kit/fields/form-field.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { keepFindings, moveFinding, removeFinding, rewordFinding } from './actions.ts';
+import { keepFindings, moveFinding, removeFinding, saveTitle } from './actions.ts';
 import { findingsPath, type KeptFinding } from './kept.rules.ts';
 import { findingRefusals, findingWords as w } from './messages.ts';
-import { type Finding, inBoth, sentenceOf } from './model/finding.rules.ts';
+import { type Finding, inBoth } from './model/finding.rules.ts';
 import { proposedFindings } from './proposals.queries.ts';
 import { checkedFindings } from './queries.ts';
-import { rewordingOf } from './rewording.rules.ts';
+import { titleFaults, titleOf } from './title.rules.ts';
 
 export interface TeamFindings {
   readonly proposals: readonly Finding[];
@@ -71,37 +71,31 @@ export const arrangeForm: DeclaredForm<TeamFindings> = fieldForm({
   },
 });
 
-function sentenceField(lang: Lang): FormField<string> {
-  return ask
-    .long(w[lang], { max: 300, lines: 3 })
-    .check((text) => /[{}]/.test(text) && 'NO_BRACES')
-    .or('');
+function titleField(lang: Lang): FormField<string> {
+  return ask.long(w[lang], { max: 300, lines: 3 }).or('');
 }
 
-export const rewordForm: DeclaredForm<TeamFindings> = fieldForm({
+export const titleForm: DeclaredForm<TeamFindings> = fieldForm({
   ...shared,
-  fields: { fr: sentenceField('fr'), en: sentenceField('en') },
+  fields: { fr: titleField('fr'), en: titleField('en') },
   form: ({ lang }, { kept, key }) => {
-    const finding = kept.find((one) => one.key === key)?.finding;
+    const { finding, title } = kept.find((one) => one.key === key) ?? {};
+    const figures = Object.entries(finding?.values ?? {}).map(([name, value]) =>
+      w.figure[lang](name, value[lang]),
+    );
     return {
       path: findingsPath,
-      hidden: { act: 'reword', finding: key },
-      intro: w.rewordHint[lang],
-      saved: inBoth((each) => (finding ? sentenceOf(finding, each) : '')),
+      hidden: { act: 'title', finding: key },
+      intro: w.titleHint[lang](figures.join(', ')),
+      saved: inBoth((each) => title?.sentence[each] ?? ''),
       button: w.save[lang],
     };
   },
   act: async ({ ctx }, all, sent) => {
     const proposal = publishable(all, all.key);
     if (!proposal) return refuse('FINDING_GONE');
-    const read = rewordingOf(proposal, sent.values);
-    if (read.ok) return rewordFinding(ctx, proposal, read.value, sent.key);
-    return refuse(
-      ...read.refusals.map(({ lang, number }) => ({
-        field: lang,
-        code: 'UNKNOWN_NUMBER' as const,
-        text: number,
-      })),
-    );
+    const faults = titleFaults(proposal, sent.values);
+    if (faults.length > 0) return refuse(...faults);
+    return saveTitle(ctx, proposal, titleOf(proposal, sent.values), sent.key);
   },
 });

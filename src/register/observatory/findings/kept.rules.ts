@@ -1,6 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { Finding } from './model/finding.rules.ts';
-import { type Rewording, reworded, stillHolds } from './rewording.rules.ts';
+import { type Title, titleHolds, withTitle } from './title.rules.ts';
 
 /** The team's page. */
 export const findingsPath = '/acteurs/constats';
@@ -16,26 +16,27 @@ export function pictureFilePath(key: string): string {
 export interface KeptRow {
   readonly key: string;
   readonly lastRead: Said;
-  readonly rewording: Rewording | null;
+  readonly title: Title | null;
 }
 
-/** `unsupported`: the rules do not propose it any more. `private`: its source is. `changed`: the team's words may have become false. */
-export type Withdrawal = 'unsupported' | 'private' | 'changed';
+/** `unsupported`: the rules do not propose it any more. `private`: its source is. */
+export type Withdrawal = 'unsupported' | 'private';
 
 export interface KeptFinding extends KeptRow {
-  /** Today's, in the team's words. */
+  /** Today's, under the team's title if that still holds. */
   readonly finding: Finding | null;
   /** Null while it is public. */
   readonly withdrawal: Withdrawal | null;
+  /** The team's title may have become false, so Totem's statement is shown alone. */
+  readonly isTitleStale: boolean;
 }
 
 export function checkKept(row: KeptRow, proposals: readonly Finding[]): KeptFinding {
   const proposal = proposals.find((one) => one.key === row.key);
-  if (!proposal) return { ...row, finding: null, withdrawal: 'unsupported' };
-  const finding = reworded(proposal, row.rewording);
-  if (!proposal.isPublishable) return { ...row, finding, withdrawal: 'private' };
-  const holds = !row.rewording || stillHolds(proposal, row.rewording);
-  return { ...row, finding, withdrawal: holds ? null : 'changed' };
+  if (!proposal) return { ...row, finding: null, withdrawal: 'unsupported', isTitleStale: false };
+  const isTitleStale = row.title !== null && !titleHolds(proposal, row.title, row.lastRead);
+  const finding = withTitle(proposal, isTitleStale ? null : row.title);
+  return { ...row, finding, withdrawal: proposal.isPublishable ? null : 'private', isTitleStale };
 }
 
 /** The strongest that may be published. Three findings of one kind would make one argument, so other kinds go first. */

@@ -19,14 +19,24 @@ export const findingWords = {
   up: { fr: 'Monter', en: 'Move up' },
   down: { fr: 'Descendre', en: 'Move down' },
   remove: { fr: 'Ne plus retenir', en: 'Stop keeping' },
-  reword: { fr: 'Reformuler', en: 'Reword' },
-  rewordHint: {
-    fr: 'Les chiffres du constat que vous citez suivront les données. Videz une phrase pour revenir à celle de Totem.',
-    en: 'The finding’s figures that you quote will follow the data. Empty a sentence to go back to Totem’s.',
+  writeTitle: { fr: 'Écrire un titre', en: 'Write a title' },
+  titleHint: {
+    fr: (figures: string) =>
+      `La phrase de Totem reste sous votre titre. Pour citer un chiffre, qui suivra les données, écrivez son nom avec les accolades\u00a0: ${figures}. Videz un titre pour le retirer.`,
+    en: (figures: string) =>
+      `Totem’s statement stays under your title. To quote a figure, which will follow the data, write its name with the braces: ${figures}. Empty a title to remove it.`,
   },
-  fr: { fr: 'Phrase en français', en: 'Sentence in French' },
-  en: { fr: 'Phrase en anglais', en: 'Sentence in English' },
-  save: { fr: 'Publier la phrase', en: 'Publish the sentence' },
+  figure: {
+    fr: (name: string, value: string) => `{${name}} pour «\u00a0${value}\u00a0»`,
+    en: (name: string, value: string) => `{${name}} for “${value}”`,
+  },
+  staleTitle: {
+    fr: 'Votre titre n’est plus publié, car il n’est peut-être plus exact. La phrase de Totem reste publique. Vérifiez le titre et ses chiffres, puis publiez-le de nouveau, ou videz-le.',
+    en: 'Your title is no longer published, as it may no longer be accurate. Totem’s statement is still public. Check the title and its figures, then publish it again or empty it.',
+  },
+  fr: { fr: 'Titre en français', en: 'Title in French' },
+  en: { fr: 'Titre en anglais', en: 'Title in English' },
+  save: { fr: 'Publier le titre', en: 'Publish the title' },
   publicPage: { fr: 'Page du constat', en: 'The finding’s page' },
   picture: { fr: 'Télécharger l’image (PNG)', en: 'Download the picture (PNG)' },
   territory: { fr: 'Voir la page du territoire', en: 'See the territory’s page' },
@@ -54,8 +64,8 @@ export const findingWords = {
   },
   counts: { fr: 'Voir les nombres d’entreprises', en: 'See the counts of companies' },
   task: {
-    fr: 'Revoir les constats retirés de la publication',
-    en: 'Review findings withdrawn from publication',
+    fr: 'Revoir les constats ou les titres retirés de la publication',
+    en: 'Review findings or titles withdrawn from publication',
   },
 } as const;
 
@@ -65,10 +75,6 @@ export const withdrawalWords: Readonly<Record<Withdrawal, Said>> = {
     en: 'The data no longer supports it. It will come back by itself if the data does.',
   },
   private: findingWords.teamOnly,
-  changed: {
-    fr: 'Les chiffres ont changé depuis que vous l’avez reformulé. Vérifiez votre phrase, puis publiez-la de nouveau.',
-    en: 'The figures have changed since you reworded it. Check your sentence, then publish it again.',
-  },
 };
 
 export const findingRefusals = {
@@ -76,9 +82,12 @@ export const findingRefusals = {
     fr: 'Ce constat ne peut plus être publié : les données ont changé',
     en: 'This finding can no longer be published: the data has changed',
   },
-  UNKNOWN_NUMBER: {
-    fr: 'Le constat ne donne pas le nombre {text}. Citez un de ses chiffres, tel qu’il est écrit',
-    en: 'The finding does not give the number {text}. Quote one of its figures, as it is written',
+  TYPED_NUMBER: {
+    fr: 'Totem ne peut pas vérifier « {text} ». Retirez ce nombre, ou remplacez-le par un nom de la liste',
+    en: 'Totem cannot check “{text}”. Remove this number, or replace it with a name from the list',
   },
-  NO_BRACES: { fr: 'Écrivez la phrase sans accolades', en: 'Write the sentence without braces' },
+  UNKNOWN_FIGURE: {
+    fr: '« {text} » n’est pas un chiffre de ce constat. Écrivez un nom de la liste, avec ses accolades',
+    en: '“{text}” is not a figure of this finding. Write a name from the list, with its braces',
+  },
 } as const;

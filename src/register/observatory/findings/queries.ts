@@ -6,7 +6,7 @@ import type { Finding } from './model/finding.rules.ts';
 import { proposedFindings } from './proposals.queries.ts';
 
 async function keptRows(ctx: Reader): Promise<KeptRow[]> {
-  const { rows } = await sql<KeptRow>`select key, last_read as "lastRead", rewording
+  const { rows } = await sql<KeptRow>`select key, last_read as "lastRead", rewording as title
     from register.kept_finding where ${owned(ctx)} order by position, key`.execute(ctx.db);
   return rows;
 }
@@ -15,11 +15,11 @@ async function keptRows(ctx: Reader): Promise<KeptRow[]> {
 export async function checkedFindings(ctx: Ctx & Reader): Promise<KeptFinding[]> {
   const rows = await keptRows(ctx);
   const proposals = rows.length === 0 ? [] : await proposedFindings(ctx);
-  // The team's words are about its own perimeter. Counted in other places, such as a candidature's, a finding has Totem's.
-  return rows.map((row) => checkKept(ctx.places ? { ...row, rewording: null } : row, proposals));
+  // The team's title is about its own perimeter. Counted in other places, such as a candidature's, a finding has none.
+  return rows.map((row) => checkKept(ctx.places ? { ...row, title: null } : row, proposals));
 }
 
-/** What the public may see: kept, still supported and publishable, in the team's order and words. */
+/** What the public may see: kept, still supported and publishable, in the team's order and under its titles. */
 export async function keptFindings(ctx: Ctx): Promise<Finding[]> {
   return (await checkedFindings(ctx)).flatMap(({ finding, withdrawal }) => (!withdrawal && finding) || []);
 }

@@ -7,8 +7,8 @@ import { cooperationFinding } from './cooperation.rules.ts';
 import { growthFinding } from './growth.rules.ts';
 import { bestThree, checkKept } from './kept.rules.ts';
 import { type Finding, sentenceOf } from './model/finding.rules.ts';
-import { dotsOf } from './model/shown.rules.ts';
-import { type Rewording, rewordingOf } from './rewording.rules.ts';
+import { dotsOf, remarkText } from './model/shown.rules.ts';
+import { type Title, titleFaults, titleOf } from './title.rules.ts';
 
 const counted = { day: '2026-11-23', perimeter: { fr: 'Ici', en: 'Here' } };
 const only = ([finding]: Finding[]): Finding => present(finding, 'a finding is proposed');
@@ -91,41 +91,68 @@ test('a dot is lit for a small share, and one is not for a large one', () => {
   );
 });
 
-function wording(fr: string): Rewording | null {
-  const read = rewordingOf(spinOffs(10, 40), { fr, en: '' });
-  assert.ok(read.ok);
-  return read.value;
-}
+const titled = (fr: string): Title => present(titleOf(spinOffs(10, 40), { fr, en: '' }), 'it is typed');
 
-function today(rewording: Rewording | null, ...proposals: Finding[]): string | undefined {
-  const row = { key: 'cooperation-research', lastRead: { fr: '', en: '' }, rewording };
-  const { finding, withdrawal } = checkKept(row, proposals);
+function today(title: Title | null, proposal?: Finding, typed = ''): string | undefined {
+  const row = { key: 'cooperation-research', lastRead: { fr: typed, en: '' }, title };
+  const { finding, withdrawal } = checkKept(row, proposal ? [proposal] : []);
   return withdrawal ?? plain(sentenceOf(present(finding, 'it holds'), 'fr'));
 }
 
-test('a reworded sentence follows its figures until its claim changes', () => {
-  const own = wording('10 jeunes pousses sur 40, soit 25%, sortent des labos');
-  assert.equal(today(own, spinOffs(11, 41)), '11 jeunes pousses sur 41, soit 27 %, sortent des labos');
-  assert.equal(today(own, spinOffs(5, 41)), 'changed');
+const statement = (count: number): string =>
+  `${count} entreprises sont issues d’un laboratoire ou d’une école`;
+
+test('a title follows its inserted figures until the claim changes, and then the statement is alone', () => {
+  const own = titled('{count} jeunes pousses sur {total}, soit {share}');
+  assert.equal(today(own, spinOffs(11, 41)), '11 jeunes pousses sur 41, soit 27 %');
+  assert.equal(today(own, spinOffs(5, 41)), statement(5));
   const elsewhere = { ...spinOffs(10, 40).note, perimeter: { fr: 'Ailleurs', en: 'Elsewhere' } };
-  assert.equal(today(own, { ...spinOffs(10, 40), note: elsewhere }), 'changed');
+  assert.equal(today(own, { ...spinOffs(10, 40), note: elsewhere }), statement(10));
+});
+
+test('the statement and its caveat follow a title, in the language that has one', () => {
+  const row = { key: 'cooperation-research', lastRead: { fr: '', en: '' }, title: titled('Nos labos') };
+  const finding = present(checkKept(row, [spinOffs(10, 40)]).finding, 'it holds');
+  assert.match(remarkText(finding, 'fr'), /^10 entreprises sont issues .*\. Soit 25.*C’est un minimum/);
+  assert.equal(remarkText(finding, 'en'), remarkText(spinOffs(10, 40), 'en'));
 });
 
 test('a quantity in words holds only while no figure changes', () => {
-  const own = wording('Un quart sortent des labos');
+  const own = titled('Un quart sortent des labos');
   assert.equal(today(own, spinOffs(10, 40)), 'Un quart sortent des labos');
-  assert.equal(today(own, spinOffs(10, 41)), 'changed');
+  assert.equal(today(own, spinOffs(10, 41)), statement(10));
 });
 
-test('a number that the finding does not give is refused, and Totem’s words are no rewording', () => {
-  const read = rewordingOf(spinOffs(10, 40), { fr: '10 sur 40', en: '100 spin-offs' });
-  assert.deepEqual(!read.ok && read.refusals, [{ lang: 'en', number: '100' }]);
-  const ranked = { ...spinOffs(10, 40), sentence: { fr: 'Au 2e rang', en: 'Ranked 2nd' } };
-  const first = rewordingOf(ranked, { fr: 'La 1re de France', en: '1st in France' });
-  assert.deepEqual(!first.ok && first.refusals.map(({ number }) => number), ['1re', '1st']);
-  assert.ok(rewordingOf(ranked, { fr: 'La 2ème de France', en: '' }).ok);
-  assert.equal(wording(sentenceOf(spinOffs(10, 40), 'fr')), null);
-  assert.equal(wording(''), null);
+test('a typed number is refused, even one that the finding gives, and so is an unknown name', () => {
+  const faults = (fr: string): string[] =>
+    titleFaults(spinOffs(10, 40), { fr, en: '' }).map(({ code, text }) => `${code} ${text}`);
+  assert.deepEqual(['dans 10 pays', '85,8 Md€', '€45.4bn', 'La 1re', '{count}0'].flatMap(faults), [
+    'TYPED_NUMBER 10',
+    'TYPED_NUMBER 85,8',
+    'TYPED_NUMBER 45.4bn',
+    'TYPED_NUMBER 1re',
+    'TYPED_NUMBER 0',
+  ]);
+  assert.deepEqual(['{rank}', '{constructor}', '{count'].flatMap(faults), [
+    'UNKNOWN_FIGURE {rank}',
+    'UNKNOWN_FIGURE {constructor}',
+    'UNKNOWN_FIGURE {',
+  ]);
+  assert.deepEqual(faults('{count} pépites du Next40'), []);
+  assert.equal(titleOf(spinOffs(10, 40), { fr: ' ', en: '' }), null);
+});
+
+test('a sentence reworded in release 0.11 is a title only while it reads as it was typed', () => {
+  const stored = (fr: string): Title => ({
+    sentence: { fr, en: null },
+    isFixed: false,
+    basis: '["2","Ici",false]',
+  });
+  const guessed = stored('{count} pépites, dans {count} pays');
+  const typed = '10 pépites, dans 10 pays';
+  assert.equal(today(guessed, spinOffs(10, 41), typed), typed);
+  assert.equal(today(guessed, spinOffs(11, 41), typed), statement(11));
+  assert.equal(today(stored('40 Md€ levés'), spinOffs(10, 40), '40 Md€ levés'), statement(10));
 });
 
 test('a finding that is no longer proposed, or became private, is withdrawn', () => {

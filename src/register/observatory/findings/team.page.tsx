@@ -1,4 +1,4 @@
-// /acteurs/constats: the team keeps, orders and rewords the findings that Totem proposes.
+// /acteurs/constats: the team keeps, orders and titles the findings that Totem proposes.
 import type { ComponentChildren, VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Button } from '#kit/forms/form-spec.ts';
@@ -8,7 +8,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { comparisonPath } from '../benchmark/comparison.rules.ts';
 import { readComparisons } from '../benchmark/queries.ts';
-import { arrangeForm, keepForm, rewordForm, type TeamFindings } from './forms.page.ts';
+import { arrangeForm, keepForm, type TeamFindings, titleForm } from './forms.page.ts';
 import { bestThree, type KeptFinding, pictureFilePath, publicFindingPath } from './kept.rules.ts';
 import { findingWords, withdrawalWords } from './messages.ts';
 import { FindingCard } from './model/card.component.tsx';
@@ -22,7 +22,7 @@ interface Props {
 function KeptCard({ visit, all, kept }: Props & { readonly kept: KeptFinding }): VNode {
   const { lang, href } = visit;
   const w = inLang(findingWords, lang);
-  const { key, finding, withdrawal, lastRead } = kept;
+  const { key, finding, withdrawal, lastRead, isTitleStale } = kept;
   const about = finding ? sentenceOf(finding, lang) : lastRead[lang];
   const form = { visit, thing: { ...all, key }, about };
   const shown = all.kept.filter((one) => !one.withdrawal);
@@ -33,7 +33,6 @@ function KeptCard({ visit, all, kept }: Props & { readonly kept: KeptFinding }):
   const tools = (
     <div class="finding-tools">
       {withdrawal && <Notice kind="warning" text={withdrawalWords[withdrawal][lang]} />}
-      {withdrawal === 'changed' && <rewordForm.Form {...form} />}
       {!withdrawal && (
         <>
           <p class="row">
@@ -42,7 +41,8 @@ function KeptCard({ visit, all, kept }: Props & { readonly kept: KeptFinding }):
               {w.picture}
             </a>
           </p>
-          <rewordForm.Form {...form} folded={w.reword} />
+          {isTitleStale && <Notice kind="warning" text={w.staleTitle} />}
+          <titleForm.Form {...form} {...(!isTitleStale && { folded: w.writeTitle })} />
         </>
       )}
       <arrangeForm.Form {...form} button={[...moves, remove]} />

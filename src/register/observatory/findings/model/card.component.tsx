@@ -4,7 +4,10 @@ import { type Finding, type FindingPicture, sentenceOf } from './finding.rules.t
 import { dotsOf, dotsText, noteText } from './shown.rules.ts';
 
 /** What a card draws, which is also all that a filed document keeps. */
-export type ShownFinding = Pick<Finding, 'sentence' | 'values' | 'caption' | 'picture' | 'caveat' | 'note'>;
+export type ShownFinding = Pick<
+  Finding,
+  'sentence' | 'statement' | 'values' | 'caption' | 'picture' | 'caveat' | 'note'
+>;
 
 interface CardProps {
   readonly finding: ShownFinding;
@@ -23,6 +26,7 @@ export function FindingCard({ finding, lang, level = 3, noteNumber, children }: 
   return (
     <div class="finding" data-kind={finding.picture.kind}>
       {level && <Heading class="finding-sentence">{sentenceOf(finding, lang)}</Heading>}
+      {finding.statement?.[lang] && <p class="finding-statement">{finding.statement[lang]}</p>}
       <p class="finding-caption">
         {finding.caption[lang]}
         {noteNumber && (

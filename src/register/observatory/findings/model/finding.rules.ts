@@ -40,11 +40,13 @@ export interface Finding {
   readonly kind: FindingKind;
   /** Without a final full stop. Each `{name}` stands for one of `values`. */
   readonly sentence: Said;
-  /** Its figures and names as they are printed. A reworded sentence can use any of them. */
+  /** Totem's sentence, with its values, where `sentence` is the team's title. Blank in a language without a title. */
+  readonly statement?: Said;
+  /** Its figures and names as they are printed. A title can insert any of them, and stores its name. */
   readonly values: Readonly<Record<string, Said>>;
   /**
    * What other words could say without quoting a value: the rank and who is ahead, a rise or a fall, a share to the nearest tenth.
-   * A reworded sentence is withdrawn when this text changes.
+   * The team's title is withdrawn when this text changes.
    */
   readonly claim: string;
   /** What the picture shows, in one line. */

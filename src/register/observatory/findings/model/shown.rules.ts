@@ -36,9 +36,14 @@ export function itemsOf(picture: FindingPicture): readonly PictureItem[] {
   ];
 }
 
-/** What must be read with its values: the caption and the caveat. */
-export function remarkText({ caption, caveat }: Pick<Finding, 'caption' | 'caveat'>, lang: Lang): string {
-  return `${caption[lang]}.${caveat ? ` ${caveat[lang]}` : ''}`;
+/** The caption, after Totem's statement if the team wrote a title. */
+export function captionText({ statement, caption }: Finding, lang: Lang): string {
+  return [statement?.[lang], caption[lang]].filter(Boolean).join('. ');
+}
+
+/** What must be read with its values: that text and the caveat. */
+export function remarkText(finding: Finding, lang: Lang): string {
+  return `${captionText(finding, lang)}.${finding.caveat ? ` ${finding.caveat[lang]}` : ''}`;
 }
 
 export function datedSource({ note }: Pick<Finding, 'note'>, lang: Lang): string {

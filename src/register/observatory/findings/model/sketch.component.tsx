@@ -5,7 +5,7 @@ import { folded, type SvgFile } from '#kit/http/svg-file.tsx';
 import { documentColours } from '#kit/pdf/document-colours.ts';
 import { handoutText } from '#kit/pdf/handout-text.ts';
 import type { Finding, FindingPicture, PictureItem } from './finding.rules.ts';
-import { dotsOf, dotsText } from './shown.rules.ts';
+import { captionText, dotsOf, dotsText } from './shown.rules.ts';
 
 type Sketch = Pick<SvgFile, 'width' | 'height' | 'picture'>;
 
@@ -121,8 +121,10 @@ export function findingSketch(picture: FindingPicture, lang: Lang): Sketch {
 }
 
 /** For a file that stands alone: between its caption and its caveat. */
-export function captionedSketch({ caption, picture, caveat }: Finding, lang: Lang): Sketch {
-  const [above, below] = [linesIn(caption[lang], width), caveat ? linesIn(caveat[lang], width) : []];
+export function captionedSketch(finding: Finding, lang: Lang): Sketch {
+  const { picture, caveat } = finding;
+  const above = linesIn(captionText(finding, lang), width);
+  const below = caveat ? linesIn(caveat[lang], width) : [];
   const drawn = findingSketch(picture, lang);
   const top = above.length * lineHeight + 16;
   const color = documentColours(undefined).accent;
