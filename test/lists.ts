@@ -97,6 +97,7 @@ export const slowFiles: readonly string[] = [
   'test/commands/hosting.test.ts',
   'test/commands/restore-drill.test.ts',
   'test/commands/restore-small-server.test.ts',
+  'test/commands/restore-withdrawals.test.ts',
   'test/crash/kill9-import.test.ts',
   'test/crash/kill9-mailing.test.ts',
   'test/crash/kill9-voting.test.ts',

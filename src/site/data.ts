@@ -4,6 +4,7 @@ import { legalData } from './legal/data.ts';
 import { ownPagesData } from './own-pages/data.ts';
 import { pagesData } from './pages/data.ts';
 import { postsData } from './posts/data.ts';
+import { restoreData } from './restore/data.ts';
 import { settingsData } from './settings/data.ts';
 
 export const siteData: readonly DataDeclaration[] = [
@@ -13,4 +14,5 @@ export const siteData: readonly DataDeclaration[] = [
   legalData,
   pagesData,
   backupsData,
+  restoreData,
 ];

@@ -48,6 +48,10 @@ export const backupWords = {
     en: (count: Counts): string =>
       `Carried over since then: ${count.erasures} erasure(s), ${count.refusals} refusal(s) of email, ${count.access} end(s) of access, ${count.hidden} hidden item(s), ${count.numbers} series of numbers.`,
   },
+  withdrawn: {
+    fr: (label: string, count: number): string => `Reste hors du site public : ${label} (${count})`,
+    en: (label: string, count: number): string => `Stays off the public site: ${label} (${count})`,
+  },
   recordUnreadable: {
     fr: (name: string, why: string): string =>
       `Le relevé des obligations est illisible, et n’est pas appliqué : ${name} (${why}).`,

@@ -112,7 +112,7 @@ async function sayOthers(place: Place, file: string, { lang }: Io): Promise<stri
 
 function printOutcome(
   { createdAt, version }: Manifest,
-  { rows, files, state, applied }: RestoredSite,
+  { rows, files, state, applied, withdrawn }: RestoredSite,
   io: Io,
 ): void {
   const w = inLang(backupWords, io.lang);
@@ -121,6 +121,11 @@ function printOutcome(
   io.out(io.json ? JSON.stringify(answer) : w.restored(createdAt, rows, files));
   if (version) io.err(w.writtenBy(version));
   if (obligationsAt) io.err(w.applied(applied));
+  for (const { label, names } of withdrawn) {
+    const named = [...new Set(names)].filter(Boolean);
+    const list = named.slice(0, 20).join(', ') + (named.length > 20 ? '…' : '');
+    io.err(`${w.withdrawn(label[io.lang], names.length)} ${list}`.trim());
+  }
   for (const line of sayRestoreLosses(state, io.lang)) io.err(line);
   if (mode !== 'unconfirmed') io.err(modeWords[mode][io.lang]);
   else io.err(address ? w.liveOnlyAt(address) : w.addressUnknown);

@@ -169,11 +169,13 @@ export interface ObligationShape<Ctx> {
   /** Stored in the record, like the rows' columns: never change them. */
   readonly name: string;
   readonly kind: ObligationKind;
+  /** What the restore calls one of its things, when it lists those that it took off the public site. */
+  readonly label?: Said;
   /** The rows are what is still in force, and `apply` ends the others. */
   readonly listsWhatRemains?: true;
   rows(ctx: Ctx): RawBuilder<unknown>;
-  /** `rows` is a jsonb array. It only ever restricts, and answers how many records it changed. */
-  apply(tx: Tx, rows: RawBuilder<unknown>, ctx: Ctx): Promise<number>;
+  /** `rows` is a jsonb array. It only ever restricts, and answers how many records it changed, or their names, which may be blank. */
+  apply(tx: Tx, rows: RawBuilder<unknown>, ctx: Ctx): Promise<number | readonly string[]>;
 }
 
 /** Numbers that must not be issued twice. The code that issues one also reads `lostNumbers` or `lastLostNumber`. */

@@ -10,6 +10,11 @@ export async function changedRows(tx: Tx, statement: RawBuilder<unknown>): Promi
   return Number((await statement.execute(tx)).numAffectedRows);
 }
 
+/** The statement answers a `name` for each row that it changed. */
+export async function changedNames(tx: Tx, statement: RawBuilder<{ name: string }>): Promise<string[]> {
+  return (await statement.execute(tx)).rows.map(({ name }) => name);
+}
+
 /** The `id` of each recorded row, as a subquery. */
 export function recordedIds(rows: RawBuilder<unknown>): RawBuilder<string> {
   return sql`(select id from jsonb_to_recordset(${rows}) as recorded (id uuid))`;

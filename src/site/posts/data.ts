@@ -1,7 +1,7 @@
 import type { DataWithFiles } from '#kit/http/territory-files.ts';
 import { documentsMax } from '../core/page.rules.ts';
 import { postFiles } from './download.page.ts';
-import { withdrawnPosts } from './obligations.actions.ts';
+import { removedDocuments, withdrawnPosts } from './obligations.actions.ts';
 
 export const postsData: DataWithFiles = {
   purpose: 'publishing',
@@ -29,7 +29,7 @@ export const postsData: DataWithFiles = {
     'site.post_version': { text: 'title_fr title_en body_fr body_en' },
     'site.post_withdrawal': { text: 'reason' },
   },
-  obligations: [withdrawnPosts],
+  obligations: [withdrawnPosts, removedDocuments],
   territoryFiles: {
     contents: {
       fr: 'actualites.csv, pages.csv, images/ : vos actualités et vos pages, même non publiées',

@@ -2,6 +2,7 @@
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
 import { recordAsOne } from '#journal/record.ts';
+import type { Said } from '#kit/base/i18n.ts';
 import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ObligationKind } from '#kit/context/declaration-shape.ts';
@@ -25,6 +26,8 @@ export interface FinishedRestore {
   readonly state: RestoreState;
   /** How many records were changed. */
   readonly applied: Readonly<Record<ObligationKind, number>>;
+  /** What was taken off the public site again. */
+  readonly withdrawn: readonly { readonly label: Said; readonly names: readonly string[] }[];
 }
 
 export function finishRestore(outer: Ctx, { backupAt, seq, found, mode }: Restore): Promise<FinishedRestore> {
@@ -35,13 +38,17 @@ export function finishRestore(outer: Ctx, { backupAt, seq, found, mode }: Restor
     const { records, knownUntil } = chooseRecords(found, backup);
     const { recordedNumbers, advanced } = await mergeNumbers(ctx, before, records);
     const applied = { erasures: 0, refusals: 0, access: 0, hidden: 0, numbers: advanced };
+    const withdrawn: FinishedRestore['withdrawn'][number][] = [];
     for (const one of records)
-      for (const { name, kind, listsWhatRemains, apply } of ctx.data.flatMap(
+      for (const { name, label, kind, listsWhatRemains, apply } of ctx.data.flatMap(
         (data) => data.obligations ?? [],
       )) {
         const rows = one.obligations[name];
-        if (rows && (!listsWhatRemains || knowsAllOf(one, backup)))
-          applied[kind] += await apply(tx, sql`${JSON.stringify(rows)}::jsonb`, ctx);
+        if (!rows || (listsWhatRemains && !knowsAllOf(one, backup))) continue;
+        const changed = await apply(tx, sql`${JSON.stringify(rows)}::jsonb`, ctx);
+        applied[kind] += typeof changed === 'number' ? changed : changed.length;
+        if (label && typeof changed !== 'number' && changed.length > 0)
+          withdrawn.push({ label, names: changed });
       }
     const state: RestoreState = {
       mode: mode ?? (before.mode === 'copy' ? 'copy' : 'unconfirmed'),
@@ -67,7 +74,7 @@ export function finishRestore(outer: Ctx, { backupAt, seq, found, mode }: Restor
       events: { event: 'backup.restored', subject: restoreSubject, data },
       work: async () => ok(null),
     });
-    return { state, applied };
+    return { state, applied, withdrawn };
   });
 }
 

@@ -23,13 +23,13 @@ export const restoreWords = {
   },
   applied: {
     fr: (date: string): string =>
-      `Les effacements, refus d’e-mails, fins d’accès, chiffres masqués, pages dépubliées et derniers numéros sont repris jusqu’au ${date}. Tout le reste est à ressaisir.`,
+      `Les effacements, refus d’e-mails, fins d’accès, chiffres masqués, retraits du site public et derniers numéros sont repris jusqu’au ${date}. Tout le reste est à ressaisir.`,
     en: (date: string): string =>
-      `Erasures, refusals of email, ended access, hidden figures, unpublished pages and last numbers are carried over up to ${date}. Everything else must be entered again.`,
+      `Erasures, refusals of email, ended access, hidden figures, withdrawals from the public site and last numbers are carried over up to ${date}. Everything else must be entered again.`,
   },
   missing: {
-    fr: 'Totem ne sait pas ce qui a suivi cette sauvegarde. Avant tout envoi, refaites les effacements et les désinscriptions, retirez les rôles et les jetons, et masquez les chiffres et les pages qui l’avaient été. Indiquez les derniers numéros attribués, sinon ils serviront deux fois.',
-    en: 'Totem does not know what followed this backup. Before any mailing, repeat the erasures and unsubscriptions, end the roles and tokens, and hide the figures and pages that had been hidden. Enter the last numbers issued, or they will be used twice.',
+    fr: 'Totem ne sait pas ce qui a suivi cette sauvegarde. Avant tout envoi, refaites les effacements et les désinscriptions, retirez les rôles et les jetons, et retirez du site public ce qui l’avait été. Indiquez les derniers numéros attribués, sinon ils serviront deux fois.',
+    en: 'Totem does not know what followed this backup. Before any mailing, repeat the erasures and unsubscriptions, end the roles and tokens, and take off the public site what had been taken off it. Enter the last numbers issued, or they will be used twice.',
   },
   payments: {
     fr: 'Les versements faits et les cotisations reçues depuis la sauvegarde sont absents, ou apparaissent comme dus. Comparez avec les relevés bancaires avant de payer ou de relancer.',
