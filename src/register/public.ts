@@ -5,7 +5,7 @@ export { isOrdered, meets } from '#kit/fields/condition.ts';
 export type { CellValue } from '#kit/fields/field.ts';
 export { nameKey } from '#sirene/public.ts';
 export { type ActorProfile, findActor, findActors } from './actors/actors/actor.queries.ts';
-export { kindOf, sectorsOf, summaryIn } from './actors/actors/display.rules.ts';
+export { kindOf, mainSector, sectorsOf, summaryIn } from './actors/actors/display.rules.ts';
 export { askWhichName, nameSettler } from './actors/actors/doubtful-names.rules.ts';
 export {
   type ActorFinder,
@@ -400,7 +400,7 @@ export {
   remarkText,
 } from './observatory/findings/model/shown.rules.ts';
 export { directoryChain } from './observatory/findings/proposals.queries.ts';
-export { keptFinding, keptFindings } from './observatory/findings/queries.ts';
+export { keptFinding, keptFindings, keptSectors } from './observatory/findings/queries.ts';
 export { abroadRefusals, abroadWords, readTerritoryAbroad } from './observatory/settings/abroad.rules.ts';
 export { otherPlaces, readPresentations } from './team-table/completion/queries.ts';
 export { completionAddress, type PresentationGap, presentationGaps } from './team-table/completion/rules.ts';

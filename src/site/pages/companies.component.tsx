@@ -44,6 +44,8 @@ export interface Highlight {
   readonly more?: { readonly path: string; readonly label: string };
   /** The one that it shows. Its caption and caveat follow the body. */
   readonly finding?: Finding;
+  /** It shows only ten of the companies that the finding counts. */
+  readonly isCut?: boolean;
 }
 
 interface Shown {
@@ -57,10 +59,11 @@ interface Shown {
 }
 
 const companiesInRow = 5;
+const countedMax = 10;
 
 /**
  * The active companies of the latest cohort, those with a logo first, then by funds raised. Without one, the companies that raised most or employ most.
- * `isOneRow` keeps the first five, whatever their logo. `finding` gives the title.
+ * `isOneRow` keeps the first five, whatever their logo. `finding` gives the title, and how many are shown, up to ten.
  */
 export async function champions(
   visit: Visit,
@@ -69,8 +72,9 @@ export async function champions(
   finding: Finding | undefined,
 ): Promise<Highlight | null> {
   const { ctx } = visit;
-  const count = isOneRow ? companiesInRow : companiesShown;
-  const stated = finding && { title: sentenceOf(finding, visit.lang), finding };
+  const counted = Number(finding?.values['count']?.fr.replace(/\D/g, '') ?? 0);
+  const count = Math.min(counted, countedMax) || (isOneRow ? companiesInRow : companiesShown);
+  const stated = finding && { title: sentenceOf(finding, visit.lang), finding, isCut: counted > countedMax };
   const w = inLang(highlightWords, visit.lang);
   const day = civilDay(ctx.now());
   const [cohort] = await listCohorts(ctx);

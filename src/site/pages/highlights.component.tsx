@@ -170,6 +170,7 @@ export async function drawHighlight(
       {shown.body}
       {shown.finding && (
         <p class="case-caption">
+          {shown.isCut && `${highlightWords.firstTen[visit.lang]} `}
           {shown.finding.caption[visit.lang]}. {shown.finding.caveat?.[visit.lang]}
           <NoteMark pageCase={pageCase} note={noteText(shown.finding, visit.lang)} />
         </p>

@@ -9,6 +9,10 @@ export const highlightWords = {
   notes: { fr: 'Définitions et sources', en: 'Definitions and sources' },
   largestRounds: { fr: 'Les plus grandes levées', en: 'Largest rounds' },
   champions: { fr: 'Nos champions', en: 'Our champions' },
+  firstTen: {
+    fr: 'Ici, les dix qui ont levé le plus de fonds.',
+    en: 'These are the ten that raised the most.',
+  },
   allChampions: { fr: 'Tous les champions', en: 'All champions' },
   round: { fr: 'Les entreprises qui ont levé le plus de fonds', en: 'Companies that raised the most' },
   headcount: { fr: 'Les principaux employeurs', en: 'Largest employers' },

@@ -10,6 +10,7 @@ import {
   type Finding,
   inBoth,
   keptFindings,
+  keptSectors,
   listedActors,
   sentenceOf,
 } from '#register/public.ts';
@@ -167,7 +168,12 @@ async function directoryProposals(ctx: Ctx): Promise<Proposal[]> {
     ...(await landscapeProposal(ctx, leaders, chain)),
     ...championsProposal(
       leaders.companies.flatMap((slug) => read.get(slug) ?? []),
-      { hasChampions: leaders.hasChampions, share, note: { ...leaders.note, definition } },
+      {
+        hasChampions: leaders.hasChampions,
+        share,
+        note: { ...leaders.note, definition },
+        sectors: await keptSectors(ctx),
+      },
     ),
   ];
 }

@@ -8,9 +8,9 @@ import {
   dotsOf,
   type Finding,
   findingPrefix,
+  mainSector,
   monogramOf,
   remarkText,
-  sectorsOf,
   sentenceOf,
   summaryIn,
 } from '#register/public.ts';
@@ -106,11 +106,13 @@ interface ChampionsContext {
   /** The kept finding on their share of the funds. It gives the title. */
   readonly share: Finding | undefined;
   readonly note: Finding['note'];
+  /** Those of the kept findings. */
+  readonly sectors: readonly string[];
 }
 
 export function championsProposal(
   champions: readonly Champion[],
-  { hasChampions, share, note }: ChampionsContext,
+  { hasChampions, share, note, sectors }: ChampionsContext,
 ): Proposal[] {
   if (champions.length === 0) return [];
   // The slide shows as many as its title counts.
@@ -119,7 +121,7 @@ export function championsProposal(
   const items = shown.map((one) => {
     const summary = summaryIn(one.actor, 'fr');
     const text = summary?.lang === 'fr' ? summary.text.replace(/\s+/g, ' ') : '';
-    const sector = [sectorsOf(one.actor)[0]?.name.fr, one.actor.commune].filter(Boolean).join(' · ');
+    const sector = [mainSector(one.actor, sectors)?.name.fr, one.actor.commune].filter(Boolean).join(' · ');
     const figures = championFigures(one);
     return {
       ...slideName(one.actor.name, one.logo, one.actor.slug),

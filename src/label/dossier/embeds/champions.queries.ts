@@ -5,7 +5,7 @@ import type { Lang } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readRanking } from '#register/parts.tsx';
-import { sectorsOf, summaryIn } from '#register/public.ts';
+import { keptSectors, mainSector, summaryIn } from '#register/public.ts';
 import type { AnswerBlock } from '../../model/rich-answer.rules.ts';
 import { championFigures, statedCaveat } from './champions.rules.ts';
 
@@ -37,14 +37,18 @@ export const championsWords = {
 
 const [cardsMax, summaryMax, sourcesMax] = [60, 130, 4];
 
-function itemOf(champion: Champion, lang: Lang): AnswerBlock[Lang]['items'][number] {
+function itemOf(
+  champion: Champion,
+  sectors: readonly string[],
+  lang: Lang,
+): AnswerBlock[Lang]['items'][number] {
   const { actor } = champion;
   const summary = summaryIn(actor, lang);
   // Lists often describe a company in English, which a French dossier does not print.
   const text = summary && (lang === 'en' || summary.lang === 'fr') ? summary.text : '';
   return {
     label: actor.name,
-    text: [sectorsOf(actor)[0]?.name[lang], actor.commune].filter(Boolean).join(' · '),
+    text: [mainSector(actor, sectors)?.name[lang], actor.commune].filter(Boolean).join(' · '),
     value: null,
     note: shortened(text.replace(/\s+/g, ' '), summaryMax),
     figures: championFigures(champion, lang),
@@ -73,6 +77,7 @@ async function readLeaders(
   const cohort = hasChampions
     ? (await listCohorts(ctx)).find((one) => one.owner.id === ctx.territory?.id)
     : null;
+  const sectors = await keptSectors(ctx);
   const w = championsWords;
   const isRanked = champions.some(({ headlines }) => headlines.round.quantity !== null);
   const isCut = champions.length < companies.length;
@@ -81,7 +86,7 @@ async function readLeaders(
     ...(hasChampions && { claim: w.claim[lang](companies.length) }),
     caption: [isCut && w.first[lang](champions.length), isRanked && w.order[lang]].filter(Boolean).join(', '),
     caveat: statedCaveat(champions, lang),
-    items: champions.map((one) => itemOf(one, lang)),
+    items: champions.map((one) => itemOf(one, sectors, lang)),
     definition: `${(hasChampions ? w.selected : w.listed)[lang]} ${w.method[lang]}`,
     perimeter: cohort?.owner.name ?? perimeter[lang],
     source: [cohort?.title[lang] ?? w.directory[lang], ...sourcesOf(champions)].join(' · '),

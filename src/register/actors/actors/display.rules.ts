@@ -76,6 +76,18 @@ export function sectorsOf(actor: Pick<Actor, 'domains' | 'subdomains'>): OwnFiel
   return [...filed, ...actor.subdomains.filter((own) => isParentless(own.code))];
 }
 
+/** For a card that names one: that of a kept finding, if the actor has it. `kept` are codes. */
+export function mainSector(
+  actor: Pick<Actor, 'domains' | 'subdomains'>,
+  kept: readonly string[],
+): OwnField | undefined {
+  const own = sectorsOf(actor);
+  return (
+    kept.flatMap((code) => own.filter((one) => one.code === code || domainOfOwn(one.code) === code))[0] ??
+    own[0]
+  );
+}
+
 /** The kind as the territory names it: its own if the actor has one. */
 export function kindOf({ kind, ownKind }: Pick<Actor, 'kind' | 'ownKind'>): OwnField {
   return ownKind ?? { code: kind, name: kinds[kind] };

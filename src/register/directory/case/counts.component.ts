@@ -1,17 +1,16 @@
 // Plain counts of the territory's companies. They claim nothing, and stand for its findings until the team keeps one.
 import type { Said } from '#kit/base/i18n.ts';
-import { memoize } from '#kit/base/memoize.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { countIn, type ListedRow, listedRows } from '#register/actors/core/listed.queries.ts';
+import { facetNames } from '#register/actors/actors/subdomains.queries.ts';
+import { keptByArguments } from '#register/actors/core/last-change.queries.ts';
+import { countIn, listedRows } from '#register/actors/core/listed.queries.ts';
+import type { Reader } from '#register/actors/core/territory.queries.ts';
 import { domains } from '#register/actors/core/vocabulary.rules.ts';
-import {
-  countedRows,
-  type DirectoryMeasure,
-  measureTerritory,
-} from '#register/actors/figures/measure.queries.ts';
+import { countedRows, measureTerritory } from '#register/actors/figures/measure.queries.ts';
 import { territoryWords } from '#register/actors/figures/territory-definitions.rules.ts';
 import { perimeterName } from '#register/actors/figures/territory-totals.rules.ts';
+import { topSectors } from '#register/actors/model/subdomain.rules.ts';
 import { directoryNote, numberText } from '#register/observatory/findings/directory.rules.ts';
 import type { ShownFinding } from '#register/observatory/findings/model/card.component.tsx';
 import { inBoth, type PictureItem } from '#register/observatory/findings/model/finding.rules.ts';
@@ -58,9 +57,12 @@ function periods(years: readonly number[]): PictureItem[] {
     .map((one) => ({ ...one, isHighlighted: one.value === most }));
 }
 
-const countsOf = memoize(({ perimeter, day }: DirectoryMeasure, rows: readonly ListedRow[]) => {
+const countsOn = keptByArguments(async (ctx: Reader, day: string): Promise<ShownFinding[]> => {
+  const measured = await measureTerritory(ctx, day);
+  const rows = countedRows(measured, await listedRows(ctx));
+  const names = await facetNames(ctx);
   const note = directoryNote(
-    { perimeter: perimeterName(perimeter), day },
+    { perimeter: perimeterName(measured.perimeter), day },
     territoryWords.companiesDefinition,
   );
   const card = (topic: 'sectors' | 'towns' | 'years', known: number, items: PictureItem[]): ShownFinding[] =>
@@ -79,16 +81,14 @@ const countsOf = memoize(({ perimeter, day }: DirectoryMeasure, rows: readonly L
             note,
           },
         ];
-  const sectors = rows
-    .map((row) => row.domains.filter((one) => one in sectorNames))
-    .filter((own) => own.length > 0);
+  const sectors = rows.map(topSectors).filter((own) => own.length > 0);
   const towns = rows.flatMap((row) => row.commune ?? []);
   const years = rows.flatMap((row) => (row.activeFrom ? Number(row.activeFrom.slice(0, 4)) : []));
   return [
     ...card(
       'sectors',
       sectors.length,
-      largest(sectors.flat(), (code) => sectorNames[code] ?? same(code)),
+      largest(sectors.flat(), (code) => sectorNames[code] ?? names('domain', code) ?? same(code)),
     ),
     ...card('years', years.length, periods(years)),
     ...card('towns', towns.length, largest(towns, same)),
@@ -96,7 +96,6 @@ const countsOf = memoize(({ perimeter, day }: DirectoryMeasure, rows: readonly L
 });
 
 /** By sector, year of founding and town. */
-export async function plainCounts(ctx: Ctx): Promise<ShownFinding[]> {
-  const measured = await measureTerritory(ctx, civilDay(ctx.now()));
-  return countsOf(measured, countedRows(measured, await listedRows(ctx)));
+export function plainCounts(ctx: Ctx): Promise<ShownFinding[]> {
+  return countsOn(ctx, civilDay(ctx.now()));
 }

@@ -60,6 +60,8 @@ for (const query of [
       count,
     );
     assert.equal(tableTotal(await visitor.get(`/acteurs/paysage${query}`)), count);
+    const boxes = await rows(world, `/acteurs/paysage.csv${query}`);
+    assert.equal(sum(boxes.map((one) => one['organisations'])), count);
     const geojson = JSON.parse(await text(world, `/acteurs/carte.geojson${query}`)) as {
       total: number;
       unplaced: number;

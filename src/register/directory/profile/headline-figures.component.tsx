@@ -60,8 +60,11 @@ export async function headlineFigures(visit: Reading): Promise<LargeFigure[]> {
   const companies = measured.companies.length;
   const startups = await countStartups(visit.ctx, measured.day);
   const towns = countTowns(measured);
+  // A finding beside these may count the same territory from a national list.
   const where =
-    territoryWords[measured.perimeter.codes.length > 0 ? 'inTerritory' : 'inDirectory'][visit.lang];
+    measured.perimeter.codes.length > 0
+      ? `${territoryWords.inTerritory[visit.lang]}, ${w.fromDirectory}`
+      : territoryWords.inDirectory[visit.lang];
   const figures = [
     companies > 0 &&
       count('companies', companies, territoryWords.companies[visit.lang], where, countedCompaniesPath),

@@ -5,17 +5,17 @@ import { facetNames } from '#register/actors/actors/subdomains.queries.ts';
 import type { ActorName } from '#register/actors/core/actor.rules.ts';
 import { isClosedOn } from '#register/actors/core/closure.rules.ts';
 import { keptByArguments } from '#register/actors/core/last-change.queries.ts';
-import { countIn, type ListedRow } from '#register/actors/core/listed.queries.ts';
+import type { ListedRow } from '#register/actors/core/listed.queries.ts';
 import type { Reader } from '#register/actors/core/territory.queries.ts';
-import { unknownValue } from '#register/actors/core/vocabulary.rules.ts';
 import type { FactsByType } from '#register/actors/figures/data/fact.rules.ts';
 import { facetLabel } from '#register/actors/model/facet-label.rules.ts';
 import type { ActorFilters } from '#register/actors/model/filters.rules.ts';
-import { isAmongSectors, isOwnSector } from '#register/actors/model/subdomain.rules.ts';
+import { isOwnSector } from '#register/actors/model/subdomain.rules.ts';
 import { figuresByRank, sortableFigures } from '#register/actors/search/figure-filters.queries.ts';
 import { passingRows } from '#register/actors/search/passing-rows.queries.ts';
 import { readObservatory } from '../dashboards/observatory/queries.ts';
 import { leadingCount } from '../dashboards/observatory/rules.ts';
+import { keptSectors } from '../findings/queries.ts';
 import { type Band, landscapeBands } from './landscape.rules.ts';
 
 export interface LandscapeEntry extends ActorName {
@@ -74,7 +74,7 @@ export async function championSlugs(ctx: Ctx): Promise<readonly string[]> {
 }
 
 export async function readLandscape(ctx: Ctx, filters: ActorFilters): Promise<Landscape> {
-  return keptLandscape(ctx, filters, await championSlugs(ctx), civilDay(ctx.now()));
+  return keptLandscape(ctx, filters, await championSlugs(ctx), await keptSectors(ctx), civilDay(ctx.now()));
 }
 
 const keptLandscape = keptByArguments(
@@ -82,6 +82,7 @@ const keptLandscape = keptByArguments(
     ctx: Reader,
     filters: ActorFilters,
     champions: readonly string[],
+    sectors: readonly string[],
     day: string,
   ): Promise<Landscape> => {
     const rows = await leadingFirst(ctx, await passingRows(ctx, filters), champions, day);
@@ -96,7 +97,7 @@ const keptLandscape = keptByArguments(
     };
     const sectorName = (code: string): Said | null =>
       isOwnSector(code) ? names('domain', code) : facetLabel('domain', code);
-    const bands = landscapeBands(rows, filters, sectorName).map((band) => ({
+    const bands = landscapeBands(rows, filters, sectorName, sectors).map((band) => ({
       ...band,
       boxes: band.boxes.map((box) => ({ ...box, rows: box.rows.slice(0, entriesMax).map(entryOf) })),
     }));
@@ -109,22 +110,3 @@ const keptLandscape = keptByArguments(
     };
   },
 );
-
-/** For the CSV file, where an organisation counts in each of its sectors. `cells` is by layer and sector, with a space between. */
-export const landscapeCells = keptByArguments(async (ctx: Reader, filters: ActorFilters) => {
-  const [layers, domains, cells] = [
-    new Map<string, number>(),
-    new Map<string, number>(),
-    new Map<string, number>(),
-  ];
-  for (const row of await passingRows(ctx, filters)) {
-    const layer = row.layer ?? unknownValue;
-    countIn(layers, layer);
-    const sectors = [...row.domains, ...row.subdomains].filter((one) => isAmongSectors(one, filters.domain));
-    for (const domain of sectors.length > 0 ? sectors : [unknownValue]) {
-      countIn(domains, domain);
-      countIn(cells, `${layer} ${domain}`);
-    }
-  }
-  return { layers, domains, cells };
-});

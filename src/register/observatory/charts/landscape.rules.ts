@@ -14,6 +14,8 @@ export interface LandscapeRow {
 }
 
 export interface Group<Row> {
+  /** A sector's code, the kinds that it holds, or `other`. */
+  readonly code: string;
   readonly label: Said;
   readonly count: number;
   readonly filters: ActorFilters;
@@ -21,7 +23,7 @@ export interface Group<Row> {
   readonly rows: readonly Row[];
 }
 
-export interface Band<Row> extends Omit<Group<Row>, 'rows'> {
+export interface Band<Row> extends Omit<Group<Row>, 'code' | 'rows'> {
   readonly key: (typeof layerOrder)[number] | 'support';
   readonly boxes: readonly Group<Row>[];
 }
@@ -58,11 +60,12 @@ function kindsOf(rows: readonly LandscapeRow[]): string[] {
   return [...new Set(rows.map((row) => row.kind))].sort();
 }
 
-/** `rows` are those of `filters`. A band or a box without a row is left out. */
+/** `rows` are those of `filters`. A band or a box without a row is left out. The sectors of `first` take their companies before the others. */
 export function landscapeBands<Row extends LandscapeRow>(
   rows: readonly Row[],
   filters: ActorFilters,
   sectorName: (code: string) => Said | null,
+  first: readonly string[],
 ): Band<Row>[] {
   const companies = rows.filter((row) => !isSupport(row.kind));
   // With fewer, most companies would be in the band of those that have none.
@@ -76,18 +79,24 @@ export function landscapeBands<Row extends LandscapeRow>(
     // Beside a band of that name, the sector « Logiciel » would say nothing.
     const name = (code: string): Said | null => (hasLayers && code === 'software' ? null : sectorName(code));
     const most = hasLayers ? (held.length > 80 ? 8 : 4) : 12;
-    return [{ key, label, count: held.length, filters: own, boxes: sectorBoxes(held, own, name, most) }];
+    return [
+      { key, label, count: held.length, filters: own, boxes: sectorBoxes(held, own, name, most, first) },
+    ];
   });
   const support = rows.filter((row) => isSupport(row.kind));
   return support.length > 0 ? [...bands, supportBand(support, filters)] : bands;
 }
 
-/** The largest sector takes its companies, then the largest among those that are left, and so on. */
+/**
+ * The largest sector takes its companies, then the largest among those that are left, and so on.
+ * A large sector that another would leave with under a quarter of its companies goes before it.
+ */
 function sectorBoxes<Row extends LandscapeRow>(
   rows: readonly Row[],
   filters: ActorFilters,
   name: (code: string) => Said | null,
   most: number,
+  first: readonly string[],
 ): Group<Row>[] {
   const least = rows.length < 6 ? 1 : rows.length < 20 ? 2 : 3;
   const sectorsOf = (row: Row): readonly string[] =>
@@ -100,27 +109,55 @@ function sectorBoxes<Row extends LandscapeRow>(
     ...filters,
     own: [...(filters.own ?? []), ...codes.map((code): OwnFilter => [notDomainKey, code])],
   });
+  const countsIn = (some: readonly Row[]): Map<string, number> => {
+    const counts = new Map<string, number>();
+    for (const row of some) for (const code of sectorsOf(row)) counts.set(code, (counts.get(code) ?? 0) + 1);
+    return new Map(
+      [...counts].filter(([one]) => name(one)).sort((a, b) => b[1] - a[1] || (a[0] < b[0] ? -1 : 1)),
+    );
+  };
+  const large = new Map([...countsIn(rows)].slice(0, most));
+  const nextSector = (left: readonly Row[]): [code: string, count: number] | undefined => {
+    const open = [...countsIn(left)].filter(([, count]) => count >= Math.min(least, left.length));
+    const [kept] = first.flatMap((code) => open.filter(([one]) => one === code));
+    const largest = open.find(([one]) => large.has(one)) ?? open[0];
+    if (kept || !largest) return kept;
+    const after = countsIn(left.filter((row) => !sectorsOf(row).includes(largest[0])));
+    const emptied = open.find(([one, count]) => {
+      const rest = after.get(one) ?? 0;
+      return (
+        large.has(one) &&
+        rest < Math.max(least, (large.get(one) ?? 0) / 4) &&
+        largest[1] - (count - rest) >= least
+      );
+    });
+    return emptied ?? largest;
+  };
   let left = rows;
   while (boxes.length < most) {
-    const counts = new Map<string, number>();
-    for (const row of left) for (const code of sectorsOf(row)) counts.set(code, (counts.get(code) ?? 0) + 1);
-    const [code = '', count = 0] =
-      [...counts].filter(([one]) => name(one)).sort((a, b) => b[1] - a[1] || (a[0] < b[0] ? -1 : 1))[0] ?? [];
-    const label = count >= Math.min(least, left.length) && count > 0 && name(code);
+    const [code = '', count = 0] = nextSector(left) ?? [];
+    const label = count > 0 && name(code);
     if (!label) break;
     const isIn = (row: Row): boolean => sectorsOf(row).includes(code);
     const shared = taken.filter((other) => rows.some((row) => isIn(row) && sectorsOf(row).includes(other)));
-    boxes.push({ label, count, filters: { ...without(shared), domain: [code] }, rows: left.filter(isIn) });
+    boxes.push({
+      code,
+      label,
+      count,
+      filters: { ...without(shared), domain: [code] },
+      rows: left.filter(isIn),
+    });
     taken.push(code);
     left = left.filter((row) => !isIn(row));
   }
   if (left.length === 0) return boxes;
   const label = groupNames[boxes.length > 0 ? 'others' : 'companies'];
-  return [...boxes, { label, count: left.length, filters: without(taken), rows: left }];
+  return [...boxes, { code: 'other', label, count: left.length, filters: without(taken), rows: left }];
 }
 
 function supportBand<Row extends LandscapeRow>(rows: readonly Row[], filters: ActorFilters): Band<Row> {
   const box = (label: Said, held: readonly Row[]): Group<Row> => ({
+    code: kindsOf(held).join(' '),
     label,
     count: held.length,
     filters: { ...filters, kind: kindsOf(held) },
@@ -129,6 +166,6 @@ function supportBand<Row extends LandscapeRow>(rows: readonly Row[], filters: Ac
   const labelOf = new Map<string, Said>(Object.entries(supportKinds));
   const byLabel = Map.groupBy(rows, (row) => labelOf.get(row.kind));
   const boxes = [...new Set(labelOf.values())].map((label) => box(label, byLabel.get(label) ?? []));
-  const { rows: _, ...whole } = box(groupNames.support, rows);
-  return { ...whole, key: 'support', boxes: boxes.filter((one) => one.count > 0) };
+  const { label, count, filters: whole } = box(groupNames.support, rows);
+  return { label, count, filters: whole, key: 'support', boxes: boxes.filter((one) => one.count > 0) };
 }

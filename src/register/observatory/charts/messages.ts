@@ -209,8 +209,8 @@ export const landscapeWords = {
       `The poster names ${named} of ${all} organisations: in each box, those with the most funds raised, then jobs.`,
   },
   once: {
-    fr: 'Une entreprise qui a plusieurs domaines figure une fois, dans le plus grand.',
-    en: 'A company with several sectors appears once, in the largest.',
+    fr: 'Une entreprise qui a plusieurs domaines figure dans un seul.',
+    en: 'A company with several sectors appears in only one.',
   },
   unknownLayer: {
     fr: 'La famille technologique des « Autres entreprises » n’est pas connue.',

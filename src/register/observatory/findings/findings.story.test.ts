@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { strFromU8, unzipSync } from 'fflate';
 import sharp from 'sharp';
 import { newsMailPath } from '#kit/lists/list.ts';
 import { mailingWords } from '#people/outbox/mailing.messages.ts';
@@ -9,16 +10,20 @@ import { findingCard as cardOf } from '../../../../test/harness/finding-steps.ts
 import { importLines } from '../../../../test/harness/link-steps.ts';
 import { leadInGrenoble } from '../../../../test/harness/list-versions.ts';
 import { importPublicList, nationalList } from '../../../../test/harness/national-list.ts';
+import { pdfText } from '../../../../test/harness/pdf-text.ts';
 import { draftReport, publishReport } from '../../../../test/harness/report-steps.ts';
 import type { SeenPart } from '../../../../test/harness/seen-part.ts';
 import { deliveredMail } from '../../../../test/harness/sent-mail.ts';
 import { storedRows } from '../../../../test/harness/stored.ts';
+import { startExternal } from '../../../../test/harness/support-steps.ts';
 import { rowsOf, save } from '../../../../test/harness/table-steps.ts';
 import { territoryLead } from '../../../../test/harness/territories.ts';
 import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../../test/harness/world.ts';
 import { findingsPath, pictureFilePath, publicFindingPath } from './kept.rules.ts';
 import { findingRefusals, findingWords as w, withdrawalWords } from './messages.ts';
+import { proposedFindings } from './proposals.queries.ts';
+import { keptSectors } from './queries.ts';
 
 const names = 'Alvea Borel Cirra Dunea Elmis Fovea Galix Helio Ixora Jonka Kelvo'.split(' ');
 const list = [
@@ -79,14 +84,14 @@ onPeople(
   async (world) => {
     const { lead, page } = await keepThree(world);
     const form = cardOf(page, sentence).form(w.save);
-    form.shows('{count} pour « 4 »');
+    cardOf(page, sentence).shows('{count} pour « 4 »');
     const refused = await lead.send(form, { fr: '4 pépites', en: '{gems} gems' });
     assert.deepEqual(refused.refusals(findingRefusals), { fr: 'TYPED_NUMBER', en: 'UNKNOWN_FIGURE' });
     refused.shows('« {gems} »');
     await lead.send(form, { fr: '{count} <pépites> sur {total} sortent des labos', en: '{count} gems' });
     const visitor = world.visitor();
     (await visitor.get(`/en${publicFindingPath(key)}`)).shows('4 gems', '4 companies were spun off');
-    for (const path of ['/territoire', '/presse'])
+    for (const path of ['/territoire', '/territoire/presse'])
       (await visitor.get(path)).shows('4 <pépites> sur 11', sentence, 'C’est un minimum');
 
     await close(lead, 0);
@@ -106,6 +111,20 @@ onPeople(
     assert.deepEqual(await storedRows(world, 'register.kept_finding', { key }), []);
   },
 );
+
+onPeople('the press kit, a dossier and its talk print the statement under a title', async (world) => {
+  const { lead, page } = await keepThree(world);
+  await lead.send(cardOf(page, sentence).form(w.save), { fr: 'Nos labos essaiment' });
+  const dossier = await startExternal(lead);
+  const files = ['dossier.pdf', 'dossier.docx', 'dossier/presentation.pdf', 'dossier/presentation.pptx'];
+  for (const path of ['/territoire/presse.pdf', ...files.map((name) => `${dossier}/${name}`)]) {
+    const bytes = await lead.download(path);
+    const parts = path.endsWith('.pdf') ? [] : Object.values(unzipSync(bytes));
+    const text = parts.length > 0 ? parts.map((part) => strFromU8(part)).join() : pdfText(bytes);
+    const expected = /Nos labos essaiment.*4 entreprises sont issues.*C’est un minimum/;
+    assert.ok(expected.test(text.replace(/\s+/g, ' ')), path);
+  }
+});
 
 onPeople('confidential figures and team-only companies change no finding', async (world) => {
   const { lead } = await keepThree(world);
@@ -178,4 +197,15 @@ onPeople('a territory with a national list and no speciality is told so', async 
   const lead = await leadInGrenoble(world);
   await importPublicList(lead, nationalList(0));
   (await lead.get(findingsPath)).shows(w.noSpeciality).lacks(w.noList);
+});
+
+onPeople('a kept speciality names its sector, which the landscape’s file lists first', async (world) => {
+  const lead = await leadInGrenoble(world);
+  await importPublicList(lead, nationalList());
+  const speciality = (await proposedFindings(world.ctx)).find(({ kind }) => kind === 'speciality');
+  assert.deepEqual(await keptSectors(world.ctx), []);
+  await lead.post(findingsPath, { act: 'keep', finding: speciality?.key ?? '' });
+  const [sector = 'none'] = await keptSectors(world.ctx);
+  const { body } = await world.visitor().get('/acteurs/paysage.csv');
+  assert.match(body.split('\r\n')[1] ?? body, new RegExp(`^${sector},.*,6$`));
 });

@@ -1,6 +1,9 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { owned, type Reader } from '#register/actors/core/territory.queries.ts';
+import { publicReader } from '#register/actors/core/visibility.queries.ts';
+import { readLabel } from '#register/actors/model/sector-labels.rules.ts';
+import { benchmarkFindings } from '../benchmark/queries.ts';
 import { checkKept, type KeptFinding, type KeptRow } from './kept.rules.ts';
 import type { Finding } from './model/finding.rules.ts';
 import { proposedFindings } from './proposals.queries.ts';
@@ -22,6 +25,17 @@ export async function checkedFindings(ctx: Ctx & Reader): Promise<KeptFinding[]>
 /** What the public may see: kept, still supported and publishable, in the team's order and under its titles. */
 export async function keptFindings(ctx: Ctx): Promise<Finding[]> {
   return (await checkedFindings(ctx)).flatMap(({ finding, withdrawal }) => (!withdrawal && finding) || []);
+}
+
+/** The directory's sectors that the public specialities are about, in the team's order. */
+export async function keptSectors(ctx: Ctx): Promise<string[]> {
+  const rows = (await keptRows(ctx)).filter(({ key }) => key.startsWith('speciality-'));
+  const proposals = rows.length === 0 ? [] : await benchmarkFindings(publicReader(ctx));
+  return rows.flatMap((row) => {
+    const { finding, withdrawal } = checkKept(row, proposals);
+    const name = !withdrawal && finding?.values['sector']?.en;
+    return name ? readLabel(name).sectors : [];
+  });
 }
 
 export async function keptFinding(ctx: Ctx, key: string): Promise<Finding | null> {
