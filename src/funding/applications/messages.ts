@@ -120,6 +120,8 @@ export const trancheStateNames = {
   reported: { fr: 'Demandée', en: 'Claimed' },
   payable: { fr: 'À payer', en: 'Payable' },
   ordered: { fr: 'Paiement en cours', en: 'Being paid' },
+  partly_paid: { fr: 'Payée en partie', en: 'Partly paid' },
+  rest: { fr: 'Reste à justifier', en: 'Still to be claimed' },
   paid: { fr: 'Payée', en: 'Paid' },
   partly_repaid: { fr: 'Remboursée en partie', en: 'Partly repaid' },
   repaid: { fr: 'Remboursée', en: 'Repaid' },
@@ -144,7 +146,10 @@ export const expectedWords = {
     fr: 'Le gestionnaire vérifie l’éligibilité et propose les conditions de l’aide.',
     en: 'The manager checks eligibility and proposes terms.',
   },
-  decide: { fr: 'La proposition est en attente de décision.', en: 'The proposal is awaiting a decision.' },
+  decide: {
+    fr: 'Le gestionnaire doit décider de la proposition.',
+    en: 'The manager has to decide on the proposal.',
+  },
   agree: {
     fr: 'Le bénéficiaire doit accepter l’attribution.',
     en: 'The beneficiary has to accept the award.',

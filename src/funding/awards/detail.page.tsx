@@ -67,6 +67,7 @@ import {
   documentFileNames,
   markedFileName,
 } from '../model/document.rules.ts';
+import type { Order } from '../model/order.rules.ts';
 import { applicationSubject, envelopePath, versionPath } from '../model/paths.rules.ts';
 import { contractSlot } from '../model/repayment.rules.ts';
 import {
@@ -257,7 +258,11 @@ function AwardLedger({ visit, reader, award }: Reading & { readonly award: Award
 }
 
 /** An award's sections are in tabs. Any other application is short enough for one page. */
-async function sectionsOf(reading: Reading, accounts: Accounts | null): Promise<VNode> {
+async function sectionsOf(
+  reading: Reading,
+  accounts: Accounts | null,
+  orders: readonly Order[],
+): Promise<VNode> {
   const { visit, application, reader } = reading;
   const parties = await partiesParts(reading);
   const notes = (
@@ -295,7 +300,7 @@ async function sectionsOf(reading: Reading, accounts: Accounts | null): Promise<
     );
   const panels = {
     apercu: (
-      <AwardOverview {...reading} award={application} notes={notes}>
+      <AwardOverview {...reading} award={application} orders={orders} notes={notes}>
         {await missionsSection(visit, application)}
       </AwardOverview>
     ),
@@ -335,7 +340,8 @@ export const showApplication: Screen = async (visit) => {
     isInterested(hand, application) &&
     withAnyMandate(hand, (one) => keepsBooks(one) || manages(one, application.call.envelope));
   const accounts = await accountsFor(reading);
-  const orders = reader === 'overseer' ? await readOrders(visit.ctx, [application]) : [];
+  const allOrders = reader === 'public' ? [] : await readOrders(visit.ctx, [application]);
+  const orders = reader === 'overseer' ? allOrders : [];
   // This advice is for deciding. On an award, the amounts come first.
   const scope = reader === 'overseer' && (await scopeNotice(visit, [application]));
   return page(visit, {
@@ -369,7 +375,7 @@ export const showApplication: Screen = async (visit) => {
         {await countNotice(reading)}
         {!isAward(application) && scope}
         {accounts && <AccountNotice visit={visit} accounts={accounts} award={application} />}
-        {await sectionsOf(reading, accounts)}
+        {await sectionsOf(reading, accounts, allOrders)}
         {isAward(application) && scope}
       </>
     ),

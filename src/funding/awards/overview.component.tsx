@@ -1,4 +1,5 @@
 // The first tab of an award: what is paid, its tranches in time, and what releases the next.
+
 import type { ComponentChildren, VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
@@ -23,9 +24,11 @@ import {
   stateOf,
   type TrancheNow,
   tranchesNow,
+  unpaidParts,
 } from '../model/application-state.rules.ts';
 import { sirenOf } from '../model/beneficiary.rules.ts';
 import { repaidOf } from '../model/final-aid.rules.ts';
+import type { Order } from '../model/order.rules.ts';
 import { envelopePath } from '../model/paths.rules.ts';
 import { acceptedStartups } from '../model/startups.rules.ts';
 import { Recoveries } from '../recoveries/section.component.tsx';
@@ -35,25 +38,32 @@ import { isDue, nextPayment, releaseOf } from './release.rules.ts';
 import { TermFacts } from './summary.component.tsx';
 import { tabPath } from './tabs.component.tsx';
 
-type AwardReading = Reading & { readonly award: Award };
+type AwardReading = Reading & { readonly award: Award; readonly orders: readonly Order[] };
 
 function trancheStage(award: Award, tranche: TrancheNow, isAwaited: boolean, lang: Lang): Stage {
-  const { rank, cents, state, payments, released, dueOn, balances } = tranche;
+  const { rank, cents, state, payments, released, dueOn } = tranche;
   const w = inLang(timelineWords, lang);
   const label = `${fundingWords.tranche[lang]} ${rank}`;
-  const name = trancheStateNames[state][lang];
   if (state === 'cancelled')
-    return { label, detail: `${formatAmount(cents, lang)}\n${name}`, state: 'stopped' };
-  const unpaid = balances.committed + balances.payable + balances.ordered;
+    return {
+      label,
+      detail: `${formatAmount(cents, lang)}\n${trancheStateNames[state][lang]}`,
+      state: 'stopped',
+    };
+  const unpaid = unpaidParts(tranche);
   const isWaiting = state === 'waiting';
-  const outlook = isWaiting && hasPlannedDays(award) ? w.plannedFor(formatShortDate(dueOn, lang)) : name;
   const lines = [
     ...payments.flatMap((one) => [formatAmount(one.cents, lang), w.paidOn(formatShortDate(one.day, lang))]),
-    ...(unpaid > 0n ? [formatAmount(unpaid, lang), outlook] : []),
+    ...unpaid.flatMap((part) => [
+      formatAmount(part.cents, lang),
+      part.state === 'waiting' && hasPlannedDays(award)
+        ? w.plannedFor(formatShortDate(dueOn, lang))
+        : trancheStateNames[part.state][lang],
+    ]),
     ...(released > 0n ? [w.released(formatAmount(released, lang))] : []),
   ];
   const pending = isWaiting && !isAwaited ? 'to-come' : 'current';
-  return { label, detail: lines.join('\n'), state: unpaid > 0n ? pending : 'done' };
+  return { label, detail: lines.join('\n'), state: unpaid.length > 0 ? pending : 'done' };
 }
 
 function finalReportStage({ award, reader, visit: { lang } }: AwardReading): Stage[] {
@@ -89,7 +99,7 @@ function stagesOf(reading: AwardReading): Stage[] {
 }
 
 function Timeline(reading: AwardReading): VNode {
-  const { award, reader, visit } = reading;
+  const { award, orders, reader, visit } = reading;
   const { lang } = visit;
   const w = inLang(timelineWords, lang);
   const next = nextPayment(award);
@@ -105,7 +115,9 @@ function Timeline(reading: AwardReading): VNode {
             {next.condition && (
               <Fact term={applicationWords.condition[lang]}>{conditionSaid(next, lang)}</Fact>
             )}
-            {reader !== 'public' && <Fact term={w.releasedBy}>{releases[releaseOf(award, next)][lang]}</Fact>}
+            {reader !== 'public' && (
+              <Fact term={w.releasedBy}>{releases[releaseOf(award, next, orders)][lang]}</Fact>
+            )}
           </dl>
         </div>
       )}

@@ -8,6 +8,10 @@ export const timelineWords = {
   plannedFor: { fr: (day: string) => `Prévue le ${day}`, en: (day: string) => `Planned for ${day}` },
   paidOn: { fr: (day: string) => `Payée le ${day}`, en: (day: string) => `Paid on ${day}` },
   released: { fr: (sum: string) => `${sum} dégagés`, en: (sum: string) => `${sum} released` },
+  part: {
+    fr: (state: string, sum: string) => `${state} : ${sum}`,
+    en: (state: string, sum: string) => `${state}: ${sum}`,
+  },
   dueBy: { fr: (day: string) => `Attendu le ${day}`, en: (day: string) => `Due by ${day}` },
   next: {
     fr: (rank: number, sum: string) => `Prochain versement : ${sum} (tranche ${rank})`,
@@ -46,9 +50,41 @@ export const releaseWords = {
     fr: 'La condition est remplie : le gestionnaire prépare le paiement.',
     en: 'The condition is met, and the manager prepares the payment.',
   },
-  ordered: {
-    fr: 'L’ordre de paiement est préparé : il doit être approuvé et exécuté.',
-    en: 'The payment order has been prepared. It must be approved and carried out.',
+  newCopy: {
+    fr: 'Le bénéficiaire envoie un nouvel exemplaire de la convention signée.',
+    en: 'The beneficiary sends a new copy of the signed agreement.',
+  },
+  newAccount: {
+    fr: 'Le bénéficiaire indique son compte bancaire.',
+    en: 'The beneficiary gives their bank details.',
+  },
+  prepared: {
+    fr: 'L’ordre de paiement est préparé : l’opérateur ou un second gestionnaire doit l’approuver.',
+    en: 'The payment order has been prepared. The operator or a second manager must approve it.',
+  },
+  approved: {
+    fr: 'L’ordre de paiement est approuvé : l’opérateur ou le gestionnaire doit le mettre en paiement.',
+    en: 'The payment order has been approved. The operator or the manager must send it for payment.',
+  },
+  blocked: {
+    fr: 'Le compte a changé depuis l’approbation : le gestionnaire doit annuler l’ordre, puis en préparer un autre.',
+    en: 'The account has changed since the approval. The manager must cancel the order and prepare another.',
+  },
+  sent: {
+    fr: 'L’ordre est dans un fichier de virements. L’opérateur ou le gestionnaire le remet à la banque, puis enregistre le paiement.',
+    en: 'The order is in a transfer file. The operator or the manager gives it to the bank, then records the payment.',
+  },
+  certified: {
+    fr: 'Le certificat de paiement est établi : l’opérateur ou le gestionnaire doit enregistrer le mandat.',
+    en: 'The payment certificate has been issued. The operator or the manager must record the payment warrant.',
+  },
+  mandated: {
+    fr: 'Le mandat est émis : le comptable public doit le payer.',
+    en: 'The payment warrant has been issued. The public accountant must pay it.',
+  },
+  rejected: {
+    fr: 'Le paiement a été rejeté : l’opérateur ou le gestionnaire doit enregistrer un nouveau mandat, ou annuler l’ordre.',
+    en: 'The payment was rejected. The operator or the manager must record a new warrant, or cancel the order.',
   },
 } as const;
 

@@ -122,7 +122,7 @@ async function planAcceptance(scene: StepScene, report: Report, acceptance: Acce
       says: mailOf(report, outcome),
       text: reasons,
       facts: [
-        ...reportFacts(application, report),
+        ...reportFacts(application, report, outcome.toPay),
         ...(!costs && outcome.toPay > 0n ? [mailFact('payable', { amount: outcome.toPay })] : []),
       ],
       next: notice?.news,

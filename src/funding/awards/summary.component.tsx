@@ -23,7 +23,7 @@ import { signatureMark } from '../core/signature.messages.ts';
 import { conditionSaid } from '../core/tranche.messages.ts';
 import { actSaid } from '../ledger/acts.rules.ts';
 import { isImported, presentName, type Report } from '../model/application.rules.ts';
-import { type TrancheNow, tranchesNow } from '../model/application-state.rules.ts';
+import { type TrancheNow, tranchesNow, unpaidParts } from '../model/application-state.rules.ts';
 import { formatIdentity } from '../model/beneficiary.rules.ts';
 import { trackName } from '../model/call.rules.ts';
 import { costsOf } from '../model/costs.rules.ts';
@@ -219,6 +219,7 @@ const trancheTones = {
   reported: 'info',
   payable: 'info',
   ordered: 'info',
+  partly_paid: 'info',
   paid: 'success',
   partly_repaid: 'blank',
   repaid: 'blank',
@@ -248,21 +249,31 @@ export function TrancheTable(reading: Reading): VNode {
   const { lang } = reading.visit;
   const [w, names] = [inLang(applicationWords, lang), inLang(fundingWords, lang)];
   const unsigned = reading.reader === 'public' ? null : signatureMark(application);
-  const fate = ({ state, payments, released, repaid }: TrancheNow) => (
-    <>
-      <span class="badge" data-tone={trancheTones[state]}>
-        {trancheStateNames[state][lang]}
-      </span>{' '}
-      {unsigned && (state === 'payable' || state === 'ordered') && <p>{unsigned[lang]}</p>}
-      {payments.map(({ id, cents, day }) => (
-        <p key={id}>{worded(applicationWords.paidOn, { amount: cents, day }, lang)}</p>
-      ))}
-      {released > 0n && state !== 'cancelled' && (
-        <p>{timelineWords.released[lang](formatAmount(released, lang))}</p>
-      )}
-      {repaid > 0n && <p>{worded(applicationWords.repaid, { amount: repaid }, lang)}</p>}
-    </>
-  );
+  const fate = (tranche: TrancheNow): VNode => {
+    const { cents, payments, released, repaid } = tranche;
+    const state = tranche.state === 'waiting' && payments.length > 0 ? 'partly_paid' : tranche.state;
+    const parts = unpaidParts(tranche).filter((part) => part.cents !== cents);
+    return (
+      <>
+        <span class="badge" data-tone={trancheTones[state]}>
+          {trancheStateNames[state][lang]}
+        </span>{' '}
+        {unsigned && (state === 'payable' || state === 'ordered') && <p>{unsigned[lang]}</p>}
+        {payments.map(({ id, cents, day }) => (
+          <p key={id}>{worded(applicationWords.paidOn, { amount: cents, day }, lang)}</p>
+        ))}
+        {parts.map((part) => (
+          <p key={part.state}>
+            {timelineWords.part[lang](trancheStateNames[part.state][lang], formatAmount(part.cents, lang))}
+          </p>
+        ))}
+        {released > 0n && state !== 'cancelled' && (
+          <p>{timelineWords.released[lang](formatAmount(released, lang))}</p>
+        )}
+        {repaid > 0n && <p>{worded(applicationWords.repaid, { amount: repaid }, lang)}</p>}
+      </>
+    );
+  };
   return (
     <DataTable
       caption={w.tranches}

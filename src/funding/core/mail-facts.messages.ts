@@ -1,7 +1,10 @@
 // The lines that end a mail about an application, so that it can be read alone.
+
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { type Particulars, worded } from '#kit/http/objection.ts';
+import { totalsOf } from '../model/accounts.rules.ts';
 import type { Application, Report, Tranche } from '../model/application.rules.ts';
+import { tranchesNow } from '../model/application-state.rules.ts';
 import { instrumentNames } from './messages.ts';
 import { conditionSaid } from './tranche.messages.ts';
 
@@ -82,18 +85,25 @@ export function trancheFact(tranche: Tranche, amount?: bigint): Said {
   return { fr: line('fr'), en: line('en') };
 }
 
-export function trancheFactsOf({ proposal }: Application, rank: number, amount?: bigint): Said[] {
-  return (proposal?.tranches ?? []).filter((one) => one.rank === rank).map((one) => trancheFact(one, amount));
+/** Without an amount, a tranche that was approved in part is given with what is left to claim. */
+export function trancheFactsOf(application: Application, rank: number, amount?: bigint): Said[] {
+  return tranchesNow(application)
+    .filter((one) => one.rank === rank)
+    .map((one) =>
+      trancheFact(one, amount ?? (totalsOf(one.balances).payable > 0n ? one.balances.committed : undefined)),
+    );
 }
 
+/** `approved` is the part of its tranche that an accepted report makes payable. */
 export function reportFacts(
-  { proposal }: Application,
+  application: Application,
   { kind, trancheId, day, spentCents }: Pick<Report, 'kind' | 'trancheId' | 'day' | 'spentCents'>,
+  approved?: bigint,
 ): Said[] {
-  const tranche = proposal?.tranches.find((one) => one.id === trancheId);
+  const tranche = application.proposal?.tranches.find((one) => one.id === trancheId);
   return [
     mailFact(`${kind}Report`, { day, text: `${tranche?.rank}` }),
-    ...(tranche ? [trancheFact(tranche)] : []),
+    ...(tranche ? trancheFactsOf(application, tranche.rank, approved) : []),
     ...(spentCents === null ? [] : [mailFact('spent', { amount: spentCents })]),
   ];
 }

@@ -267,6 +267,23 @@ function trancheState(
   return outstanding > 0n ? 'paid' : 'cancelled';
 }
 
+interface TranchePart {
+  /** `rest`: what is left to claim once a part has been approved. */
+  readonly state: 'ordered' | 'payable' | 'reported' | 'waiting' | 'rest';
+  readonly cents: Cents;
+}
+
+/** What is left to pay of a tranche, each amount with its own state. */
+export function unpaidParts({ state, balances }: TrancheNow): TranchePart[] {
+  const unclaimed = totalsOf(balances).payable > 0n ? 'rest' : 'waiting';
+  const parts: TranchePart[] = [
+    { state: 'ordered', cents: balances.ordered },
+    { state: 'payable', cents: balances.payable },
+    { state: state === 'reported' ? state : unclaimed, cents: balances.committed },
+  ];
+  return parts.filter((one) => one.cents > 0n);
+}
+
 /** Those of which something is committed and not yet payable. */
 export function unclaimedTranches(application: Application): TrancheNow[] {
   return tranchesNow(application).filter((one) => one.balances.committed > 0n);
