@@ -1,2 +1,2 @@
 export { setPickedCohort, withdrawPickedCohort } from './cohorts/picked.writes.ts';
-export { storeCohortMessage } from './cohorts/writes.ts';
+export { placeKey, storeCohortMessage } from './cohorts/writes.ts';

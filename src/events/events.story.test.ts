@@ -18,6 +18,7 @@ import { exported, mailedTo, openMail, rowNames, sendMail } from '../../test/har
 import { sqlOn } from '../../test/harness/other-file.ts';
 import { replyAddresses } from '../../test/harness/reply-addresses.ts';
 import { runTask } from '../../test/harness/scheduler.ts';
+import { correctedAfter, deliveredMail } from '../../test/harness/sent-mail.ts';
 import { switchArea } from '../../test/harness/site-steps.ts';
 import { storedRow, storedRows } from '../../test/harness/stored.ts';
 import { tablesWith } from '../../test/harness/tables-with.ts';
@@ -560,4 +561,20 @@ onPeople('somebody who was checked in from the waiting list by mistake waits aga
   await lead.submit(await lead.get(door), `${attendanceWords.checkIn.fr}, Ana`);
   await lead.submit(await lead.get(door), `${attendanceWords.undo.fr}, Ana`);
   assert.deepEqual(await states(), ['registered', 'waiting', 'waiting']);
+});
+
+onPeople('a registrant is told of their removal, and again if it is undone', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const id = await publishEvent(lead, {});
+  await world.visitor().post(`/agenda/${id}`, { name: 'Ana', email: address('ana') });
+  let page = await lead.get(`${events}/${id}/inscrits/selection/retrait?selection=tout`);
+  const told = await correctedAfter(world, async () => {
+    page = await lead.submit(page, w.remove.fr);
+  });
+  assert.deepEqual(told, [address('ana')]);
+  await lead.submit(page, w.undo.fr);
+  assert.deepEqual(
+    (await deliveredMail(world)).map((one) => one.subject.startsWith(mailWords.registered.fr[0])),
+    [true],
+  );
 });

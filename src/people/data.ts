@@ -13,10 +13,12 @@ import { passkeysData } from './passkeys/data.ts';
 import { privacyData } from './privacy/data.ts';
 import { signInData } from './sign-in/data.ts';
 import { tokensData } from './tokens/data.ts';
+import { waitingMailData } from './waiting-mail/data.ts';
 import { webhooksData } from './webhooks/data.ts';
 
 export const peopleData: readonly DataDeclaration[] = [
   outboxData,
+  waitingMailData,
   linksData,
   letterheadData,
   documentsData,

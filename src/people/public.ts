@@ -121,6 +121,11 @@ export {
 export { requireFreshSignIn } from './sign-in/fresh.queries.ts';
 export { stopUnlessRecentSignIn } from './sign-in/landing.queries.ts';
 export { findViewers, mandatesInForce } from './sign-in/queries.ts';
+export {
+  aboutLatest,
+  announcementTopic,
+  retractedAmong,
+} from './waiting-mail/announcements.queries.ts';
 export { heldMailNotice } from './waiting-mail/held.queries.ts';
 export { lastSentMailing } from './waiting-mail/mailings.queries.ts';
 export { dropReasons, wasDropped } from './waiting-mail/rules.ts';

@@ -1,6 +1,6 @@
 import { sql } from 'kysely';
 import { authorOf } from '#journal/record.ts';
-import type { Lang } from '#kit/base/i18n.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { type MailText, type TranslatedMail, withGreeting } from '#kit/base/mail-text.ts';
 import { present } from '#kit/base/result.ts';
@@ -21,6 +21,8 @@ import { keptText } from './outbox/kept-text.rules.ts';
 import { priorities, priorityOf, singlesMax } from './outbox/mailings/priority.rules.ts';
 import { withoutSeparators } from './outbox/mailings/shared-text.rules.ts';
 import type { OutboxTables } from './outbox/tables.ts';
+import { type Announcement, aboutAnnouncement, correctionMail } from './waiting-mail/announcements.rules.ts';
+import { lockAnnouncements, withdrawAnnouncements } from './waiting-mail/announcements.writes.ts';
 
 export { answerAddressQuestion, passAddressChanges, recordSamePerson } from './addresses/changes.writes.ts';
 export { recordAddresses, type WrittenPerson } from './addresses/writes.ts';
@@ -54,6 +56,7 @@ export { countMailboxRequest, eraseMessages } from './outbox/writes.ts';
 export { correctPerson } from './privacy/correction.writes.ts';
 export { noteErasedKeys } from './privacy/erased-keys.writes.ts';
 export { openSession } from './sign-in/writes.ts';
+export { announcing, withdrawAnnouncements } from './waiting-mail/announcements.writes.ts';
 export { dropMessages } from './waiting-mail/writes.ts';
 
 /** Who answers for an organisation, or for the programme when there is none. */
@@ -82,6 +85,8 @@ export interface Message extends TranslatedMail {
   readonly usefulUntil?: Date;
   /** It is dropped if this no longer holds when it leaves. Of several, each topic must hold for one of its records. */
   readonly about?: MailAbout | readonly MailAbout[] | undefined;
+  /** The keys of what it announces, for `retractMessages` and `amendMessages`. They hold nothing personal. */
+  readonly announces?: readonly string[] | undefined;
   /** Of a text that a person wrote. A formatted one ends with a signature. */
   readonly format?: MailFormat | undefined;
   /** The same for all the messages of one mailing, which their author can stop together. */
@@ -114,13 +119,13 @@ export async function addMessages(
   if (messages.length === 0) return [];
   const isToMany = await writesToMany(tx, messages.length);
   const rows = messages.map(
-    ({ from = defaultSender(tx), lang = 'fr', shorten = withoutSeparators, ...one }) => {
+    ({ from = defaultSender(tx), lang = 'fr', shorten = withoutSeparators, announces = [], ...one }) => {
       const body = withGreeting(one.body, lang);
       return {
         ...one,
         ...(from !== 'site' && from),
         id: newId(one.at),
-        about: one.about && [one.about].flat(),
+        about: [one.about ?? [], announces.map((key) => aboutAnnouncement(key))].flat(),
         namesSite: one.namesSite ?? from === 'site',
         priority: priorityOf(one, isToMany || (from !== 'site' && !isCausedByPerson(tx))),
         body: shorten(body),
@@ -150,6 +155,43 @@ export async function addMessages(
     tx,
   );
   return rows.map((one) => one.id);
+}
+
+/** What these keys name is undone. Its mail no longer leaves, and whoever has it gets a correction that `says` so. Answers the corrections' ids. */
+export async function retractMessages(
+  tx: Tx,
+  keys: readonly string[],
+  says: Said,
+  at: Date,
+): Promise<string[]> {
+  return addCorrections(tx, await withdrawAnnouncements(tx, keys), says, at);
+}
+
+/** What these keys name stands, with another detail, such as its date. Whoever has its mail, or will get it, gets a correction. */
+export async function amendMessages(tx: Tx, keys: readonly string[], says: Said, at: Date): Promise<void> {
+  await addCorrections(tx, await lockAnnouncements(tx, keys), says, at);
+}
+
+/** One for the last message that each recipient has on each key, from the same sender. */
+function addCorrections(tx: Tx, all: readonly Announcement[], says: Said, at: Date): Promise<string[]> {
+  const told = all.filter((one) => one.hasLeft || !one.hasFailed);
+  const last = new Map(told.map((one) => [`${one.recipient.toLowerCase()} ${one.key}`, one]));
+  const messages = [...Map.groupBy(last.values(), (one) => one.id).values()].map((rows) => {
+    const first = present(rows[0], 'a group has a row');
+    const { recipient, confidential, keepsText, companyId, mandateId, role } = first;
+    const office = role && { role, organisationId: first.organisationId ?? undefined };
+    return {
+      ...correctionMail(first, says),
+      recipient,
+      confidential,
+      keepsText,
+      ...(companyId && { companyId }),
+      from: mandateId ? { mandateId } : (office ?? ('site' as const)),
+      about: rows.map(({ key }) => aboutAnnouncement(key, 'retracted')),
+      at,
+    };
+  });
+  return addMessages(tx, messages);
 }
 
 /** By transaction, the ids of its messages while they are few, then null. */

@@ -22,3 +22,20 @@ export async function deliveredMail(world: World): Promise<Mail[]> {
 export async function mailWithAttachments(world: World): Promise<Mail[]> {
   return (await deliveredMail(world)).filter((one) => one.attachments);
 }
+
+async function allDelivered(world: World): Promise<Mail[]> {
+  const sent = await deliveredMail(world);
+  return sent.length === 0 ? [] : [...sent, ...(await allDelivered(world))];
+}
+
+/** Sends all that waits, does this, and answers the corrections that then leave. */
+export async function correctionsAfter(world: World, act: () => Promise<unknown>): Promise<Mail[]> {
+  await allDelivered(world);
+  await act();
+  return (await allDelivered(world)).filter((one) => /^(Rectificatif|Correction)\s?:/.test(one.subject));
+}
+
+/** The same, answering their recipients in alphabetical order. */
+export async function correctedAfter(world: World, act: () => Promise<unknown>): Promise<string[]> {
+  return (await correctionsAfter(world, act)).map((one) => one.to).sort();
+}

@@ -16,7 +16,7 @@ const exceptions = {
     register/for-companies/access/merge.page.ts`,
   'it exists only in a demo, whose mail never leaves': 'app/example-story/play.page.ts',
   'it shares code that mails, and has nothing to send': `events/attendance/check-in.page.tsx
-    funding/de-minimis/difference.page.ts funding/envelopes/forms.page.tsx`,
+    funding/de-minimis/difference.page.ts`,
 };
 
 /** By `file name`, what uses each top-level declaration or import. */

@@ -16,6 +16,7 @@ import { saveForm } from '../harness/actor-steps.ts';
 import { importFacts } from '../harness/fact-steps.ts';
 import { checkColumns, confirmImport, judgeList, sendOwnFile } from '../harness/import-steps.ts';
 import { pdfText } from '../harness/pdf-text.ts';
+import { correctedAfter } from '../harness/sent-mail.ts';
 import { outbox, storedRow, storedRows } from '../harness/stored.ts';
 import { rowsOf, save } from '../harness/table-steps.ts';
 import { territoryLead } from '../harness/territories.ts';
@@ -118,7 +119,8 @@ onPeople('ticked companies are completed, published as the team’s choice, and 
   assert.deepEqual([await pictureStatus('alpha'), await pictureStatus('gamma')], [200, 404]);
   await save(lead, [(await rowsOf(lead))[1], { visibility: 'Équipe seulement' }]);
   assert.equal(await pictureStatus('beta-2'), 404);
-  await lead.post(`${cohortPath}/retrait`, { reason: 'Erreur' });
+  const told = await correctedAfter(world, () => lead.post(`${cohortPath}/retrait`, { reason: 'Erreur' }));
+  assert.deepEqual(told, ['contact@alpha.example', 'contact@beta.example']);
   assert.equal(await pictureStatus('alpha'), 404);
   (await reader.get(holder)).lacks(championWords.proof, championWords.download);
 });

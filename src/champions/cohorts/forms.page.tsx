@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
+import { toThoseTold } from '#kit/forms/mailed.ts';
 import { found } from '#kit/http/stop.ts';
 import { Fold } from '#kit/ui/fold.tsx';
 import { cohortPath } from '../core/cohort.rules.ts';
@@ -79,6 +80,7 @@ export const withdrawalForm: ActScreens = fieldScreens({
       closed: cohort.withdrawn === null ? null : refusals.ALREADY_WITHDRAWN[lang],
     };
   },
+  mails: toThoseTold,
   act: (visit, cohort, sent) => withdrawCohort(visit.ctx, cohort, sent),
   refusals,
 });

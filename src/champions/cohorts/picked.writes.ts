@@ -13,7 +13,7 @@ import { type Cohort, type Owner, winnerOf } from '../core/cohort.rules.ts';
 import type { RuleContent, RuleSet } from '../rule-sets/rule-set.rules.ts';
 import { type Measured, runSelection } from '../selection/run.rules.ts';
 import { membersChanged } from './figure.rules.ts';
-import { freezeRun, recordCount, storeCohort, storeWithdrawal } from './writes.ts';
+import { freezeRun, recordCount, retractPlaces, storeCohort, storeWithdrawal } from './writes.ts';
 
 interface Picked {
   /** Chosen by the caller, and the same at each change. */
@@ -98,6 +98,12 @@ async function changeMembers(ctx: Ctx, tx: Tx, cohort: Cohort, actorIds: readonl
       union all select actor_id, 0 from champions.cohort_company where cohort_id = ${cohort.id} and ${last}::int is null) as m
     group by 1`.execute(tx);
   const before: Members = Object.fromEntries(held.rows.map(({ id, joined }) => [id, joined]));
+  await retractPlaces(
+    tx,
+    cohort,
+    Object.keys(before).filter((id) => !actorIds.includes(id)),
+    at,
+  );
   // A cohort published before rosters were kept has none.
   if (last === null) await storeRoster(tx, cohort, 0, before, cohort.publishedAt);
   const number = (last ?? 0) + 1;

@@ -8,6 +8,7 @@ import { slugOf } from '#kit/base/slug-of.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { retractMessages } from '#people/writes.ts';
 import { type Cohort, cohortPath } from '../core/cohort.rules.ts';
 import type { RuleSet } from '../rule-sets/rule-set.rules.ts';
 import { admissionsOf, handDecisionsOf, type Run, withVerdict } from '../selection/run.rules.ts';
@@ -140,6 +141,19 @@ export async function storeWithdrawal(
   await sql`insert into champions.cohort_withdrawal (cohort_id, reason, withdrawn_at) values (${cohort.id}, ${reason}, ${at})`.execute(
     tx,
   );
+  const { rows } = await sql<{
+    id: string;
+  }>`select unnest(array[actor_id, register.holder(actor_id)]) as id from (
+    select actor_id from champions.cohort_company where cohort_id = ${cohort.id}
+    union select jsonb_object_keys(members)::uuid from champions.cohort_roster where cohort_id = ${cohort.id}) as member`.execute(
+    tx,
+  );
+  await retractPlaces(
+    tx,
+    cohort,
+    rows.map((row) => row.id),
+    at,
+  );
   await withdrawFigureIfInForce(tx, {
     figureId: cohort.figureId,
     reason,
@@ -159,4 +173,28 @@ export async function storeCohortMessage(
         on conflict (cohort_id) do update set message = excluded.message`
     : sql`delete from champions.cohort_message where cohort_id = ${id}`;
   await statement.execute(tx);
+}
+
+const placeWithdrawn: Said = {
+  fr: 'Cette sélection est retirée. Le badge et l’attestation ne sont plus valables.',
+  en: 'This selection has been withdrawn. The badge and the credential are no longer valid.',
+};
+
+/** What the mail with a company's badge announces. */
+export function placeKey(cohort: Pick<Cohort, 'id'>, actorId: string): string {
+  return `champions/cohort/${cohort.id}/${actorId}`;
+}
+
+export async function retractPlaces(
+  tx: Tx,
+  cohort: Pick<Cohort, 'id'>,
+  actorIds: readonly string[],
+  at: Date,
+): Promise<void> {
+  await retractMessages(
+    tx,
+    actorIds.map((id) => placeKey(cohort, id)),
+    placeWithdrawn,
+    at,
+  );
 }

@@ -45,7 +45,16 @@ import {
   type RegistrationValues,
   registrationsMax,
 } from './rules.ts';
-import { addLinks, fillSeats, type Locked, type Sender, store, tell } from './seats.actions.ts';
+import {
+  addLinks,
+  confirmRestored,
+  fillSeats,
+  type Locked,
+  retractPlaces,
+  type Sender,
+  store,
+  tell,
+} from './seats.actions.ts';
 
 type Refusal =
   'ALREADY_REGISTERED' | 'REGISTRATION_CLOSED' | 'LIST_FULL' | 'MEMBERS_ONLY' | 'MEMBERSHIP_ENDED';
@@ -268,7 +277,7 @@ export function saveRegistration(
   );
 }
 
-/** A bulk action or a check-in: the people changed get no mail. Answers the id that undoes it. */
+/** A bulk action or a check-in: only those who are removed get mail. Answers the id that undoes it. */
 export function changeRegistrations(
   sender: Sender,
   eventId: string,
@@ -280,7 +289,13 @@ export function changeRegistrations(
     { eventId, allowed: team, name: 'registrations.changed', once },
     async (locked, held) => {
       const changeId = newId(sender.ctx.now());
-      await store(locked, plan(held.filter((row) => row.state !== 'removed')), changeId);
+      const rows = plan(held.filter((row) => row.state !== 'removed'));
+      const active = new Set(held.filter(isActive).map((row) => row.id));
+      await store(locked, rows, changeId);
+      await retractPlaces(
+        locked,
+        rows.filter((row) => row.state === 'removed' && active.has(row.id)),
+      );
       await fillSeats(locked);
       return ok(changeId);
     },
@@ -332,12 +347,20 @@ export function undoChange(sender: Sender, eventId: string, changeId: string, on
       const { territory } = sender.ctx;
       if (changed.length > 0 && territory) await undoImportedSubscribers(locked.tx, sender.ctx, changeId);
       const added = undone.filter((row) => row.earlier === null).map((row) => row.id);
+      await retractPlaces(
+        locked,
+        undone.filter((row) => row.earlier === null && isActive(row)),
+      );
       await sql`delete from events.registration where id = any(${added}::uuid[])`.execute(locked.tx);
       if (changed.length > 0 && territory)
         await undoRefusalsOfList(locked.tx, sender.ctx, territory.id, changeId);
       await store(
         locked,
         undone.flatMap((row) => (row.earlier ? [{ ...row, ...row.earlier }] : [])),
+      );
+      await confirmRestored(
+        locked,
+        undone.filter((row) => row.state === 'removed'),
       );
       await fillSeats(locked);
       return ok(null);

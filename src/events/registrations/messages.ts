@@ -1,4 +1,5 @@
 import { counted } from '#kit/base/grammar.ts';
+import type { Said } from '#kit/base/i18n.ts';
 import { listWords } from '#kit/lists/messages.ts';
 import { registrationFields } from './fields.rules.ts';
 
@@ -33,12 +34,12 @@ export const registrationWords = {
     fr: {
       markPresent: 'Ces personnes seront comptées parmi les présents.',
       remove:
-        'Ces personnes seront retirées de la liste, sans être prévenues. Leurs places seront attribuées aux personnes en liste d’attente.',
+        'Ces personnes seront retirées de la liste. Avant l’événement, celles qui ont reçu un courriel d’inscription en sont prévenues. Leurs places seront attribuées aux personnes en liste d’attente.',
     },
     en: {
       markPresent: 'These people will be counted as present.',
       remove:
-        'These people will be removed from the list and will not be told. Their places will go to people on the waiting list.',
+        'These people will be removed from the list. Before the event, those who were emailed about their registration are told. Their places will go to people on the waiting list.',
     },
   },
   empty: { fr: 'Aucune inscription', en: 'No registrations' },
@@ -202,3 +203,8 @@ export const newsSentence = {
   fr: 'Vous avez aussi demandé nos actualités. Pour les recevoir, confirmez avec ce lien :',
   en: 'You also asked for our news. To get it, confirm with this link:',
 } as const;
+
+export const removalNotice: Said = {
+  fr: 'L’organisateur vous a retiré de la liste de cet événement. En cas d’erreur, répondez à ce message.',
+  en: 'The organiser has taken you off the list for this event. If this is a mistake, reply to this message.',
+};

@@ -5,8 +5,8 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
 import type { SiteFrame } from '#kit/http/visit.ts';
-import { deadAmong } from '#people/public.ts';
-import { addMessages, newLink, recordAddresses, storeLinks } from '#people/writes.ts';
+import { deadAmong, retractedAmong } from '#people/public.ts';
+import { addMessages, newLink, recordAddresses, retractMessages, storeLinks } from '#people/writes.ts';
 import { givesSeats, isOver, type TerritoryEvent } from '../core/rules.ts';
 import { calendarAttachment, ownCalendarEntry } from './calendar.rules.ts';
 import { registrationLinkKind } from './link-kind.rules.ts';
@@ -17,6 +17,7 @@ import {
   linkSentence,
   mailWords,
   newsSentence,
+  removalNotice,
   ticketSentence,
   viewOnlySentence,
 } from './messages.ts';
@@ -107,6 +108,7 @@ export async function tell(
     return {
       ...eventMail(locked, { email: row.email ?? '', lang }, mailWords[kind][lang], details),
       about: aboutRegistration(kind, event, row),
+      announces: [registrationKey(row)],
       attachment: calendarAttachment(entry),
       keepsText: true,
       at: ctx.now(),
@@ -125,4 +127,31 @@ export async function fillSeats(locked: Locked, exceptId?: string): Promise<void
   if (told.size === 0) return;
   const seated = (await readRegistrations({ db: tx }, event.id)).filter((row) => told.has(row.id));
   await tell(locked, seated, 'promoted');
+}
+
+function registrationKey({ id }: Pick<Registration, 'id'>): string {
+  return `events/registration/${id}`;
+}
+
+/** Tells those who were mailed of their place that it is gone. */
+export async function retractPlaces(
+  { ctx, tx, event }: Locked,
+  rows: readonly RegistrationValues[],
+): Promise<void> {
+  if (event.state !== 'published' || isOver(event, ctx.now())) return;
+  await retractMessages(tx, rows.map(registrationKey), removalNotice, ctx.now());
+}
+
+/** After an undo, confirms again the places among these that were retracted. */
+export async function confirmRestored(locked: Locked, rows: readonly Registration[]): Promise<void> {
+  const retracted = await retractedAmong({ db: locked.tx }, rows.map(registrationKey));
+  const restored = (await readRegistrations({ db: locked.tx }, locked.event.id)).filter((row) =>
+    retracted.has(registrationKey(row)),
+  );
+  for (const state of ['registered', 'waiting'] as const)
+    await tell(
+      locked,
+      restored.filter((row) => row.state === state),
+      state,
+    );
 }

@@ -63,6 +63,8 @@ interface Declaration<Thing, Code extends string, F> {
     field(visit: Visit, thing: Thing): FormField<boolean>;
     mails(visit: Visit, thing: Thing): Mailed | null;
   };
+  /** Whom it mails without asking. */
+  readonly mails?: Mailed;
   /** Calls `correctRecord`. */
   act(
     visit: Visit,
@@ -101,7 +103,7 @@ export function correctionScreens<Thing, Code extends string, F extends FieldOrF
     },
     fields: (visit, loaded) =>
       correctionFields(loaded, visit.lang, declaration.tell?.field(visit, loaded.thing) ?? ask.fixed(false)),
-    mails: (visit, { thing }) => declaration.tell?.mails(visit, thing) ?? null,
+    mails: (visit, { thing }) => declaration.tell?.mails(visit, thing) ?? declaration.mails ?? null,
     page: ({ lang }, loaded) => pageOf(loaded, lang),
     act: (visit, { thing, page: { record } }, { values: { tell, ...values }, key }) => {
       const request = { ...values, record, formPath: visit.path, key };

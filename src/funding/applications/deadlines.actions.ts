@@ -16,7 +16,7 @@ import { applicationSubject } from '../model/paths.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 import { aboutOf, duesOf, dueTopicName } from './deadlines.rules.ts';
 import { holdApplications } from './locking.queries.ts';
-import { tell } from './notify.actions.ts';
+import { entryKeys, tell } from './notify.actions.ts';
 import { readAwards } from './queries.ts';
 
 /**
@@ -56,6 +56,19 @@ async function settle(
     .values({ application_id: award.id, about, stage, on_day: hand.today })
     .execute();
   const lapses = what === 'agreement' && stage === 'late';
+  const lapse = {
+    kind: 'decommitment',
+    envelopeId: award.call.envelope.id,
+    awardId: award.id,
+    day: hand.today,
+    act: storedActs.lapsed,
+  } as const;
+  const releases = (lapses ? unclaimedTranches(award) : []).map((one) => ({
+    ...lapse,
+    key: newId(hand.ctx.now()),
+    trancheId: one.id,
+    cents: one.balances.committed,
+  }));
   await tell(tx, [
     {
       hand,
@@ -66,28 +79,13 @@ async function settle(
       day,
       text: String(rank),
       facts: trancheFactsOf(award, rank),
+      announces: entryKeys(releases),
       about: lapses ? undefined : mailAbout({ name: dueTopicName }, award.id, about),
     },
   ]);
   const subject = applicationSubject(award.id);
   if (!lapses) return [{ event: 'beneficiary.reminded', subject }];
-  const lapse = {
-    kind: 'decommitment',
-    envelopeId: award.call.envelope.id,
-    awardId: award.id,
-    day: hand.today,
-    act: storedActs.lapsed,
-  } as const;
-  const written = await writeEntries(
-    tx,
-    hand,
-    unclaimedTranches(award).map((one) => ({
-      ...lapse,
-      key: newId(hand.ctx.now()),
-      trancheId: one.id,
-      cents: one.balances.committed,
-    })),
-  );
+  const written = await writeEntries(tx, hand, releases);
   assert(written.ok, 'today is never closed, and what is committed can be released');
   return [{ event: 'award.lapsed', subject }, ...written.value.map(entryEvent)];
 }

@@ -1,15 +1,16 @@
 import { firstEmailIn } from '#kit/base/email.ts';
-import { addressIn, type Said } from '#kit/base/i18n.ts';
+import { addressIn, type Lang, type Said } from '#kit/base/i18n.ts';
 import { translatedMail } from '#kit/base/mail-text.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Role } from '#kit/context/viewer.ts';
 import { readOnly, sendAhead, type Tx } from '#kit/db/database.ts';
 import { type Particulars, worded } from '#kit/http/objection.ts';
 import { addressesOfHolders } from '#people/public.ts';
-import { addMessages, type MailAttachment, type Message } from '#people/writes.ts';
-import { mailSubjects, mailWords } from '../core/mail.messages.ts';
+import { addMessages, type MailAttachment, type Message, retractMessages } from '#people/writes.ts';
+import { mailSubjects, mailWords, reversalWords } from '../core/mail.messages.ts';
 import { applicationLines, type MailedApplication } from '../core/mail-facts.messages.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
+import type { Entry, Posting } from '../model/entry.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
@@ -29,6 +30,7 @@ export interface News extends Particulars {
   /** Sent right after this one, to the same sides. */
   readonly next?: Omit<News, 'to'> | undefined;
   readonly about?: Message['about'];
+  readonly announces?: Message['announces'];
   readonly attachment?: MailAttachment | undefined;
 }
 
@@ -42,6 +44,28 @@ const rolesOf: Record<Side, readonly Role[]> = {
   applicant: fundingPermissions['funding.apply'],
   manager: ['fund_manager'],
 };
+
+/** Tells whoever was mailed of this entry that it is reversed. */
+export async function retractEntry(tx: Tx, entry: Entry, reason: Said, at: Date): Promise<void> {
+  const words = reversalWords[entry.kind];
+  if (!words) return;
+  const says = (lang: Lang): string =>
+    worded(words, { amount: entry.cents, day: entry.day, text: reason[lang] }, lang);
+  await retractMessages(tx, entryKeys([entry]), { fr: says('fr'), en: says('en') }, at);
+}
+
+/** What a mail about these entries announces. A payment is known by its order, since its mail may be written before it. */
+export function entryKeys(
+  entries: readonly Pick<Posting, 'kind' | 'key' | 'resolves' | 'reverses'>[],
+): string[] {
+  return entries
+    .filter((one) => one.kind in reversalWords && !one.reverses)
+    .map((one) => (one.resolves ? paymentKey(one.resolves) : `funding/entry/${one.key}`));
+}
+
+export function paymentKey(orderId: string): string {
+  return `funding/payment/${orderId}`;
+}
 
 /** Writes to those concerned, inside the acts that give the news. */
 export async function tell(tx: Tx, letters: readonly Letter[]): Promise<void> {
@@ -140,5 +164,5 @@ function messageOf({ hand, toManager, facts = [], ...news }: Letter, at: Date) {
       .filter(Boolean)
       .join('\n\n'),
   }));
-  return { ...mail, attachment: news.attachment, at };
+  return { ...mail, attachment: news.attachment, announces: news.announces, at };
 }

@@ -13,7 +13,7 @@ import type { Posting } from '../model/entry.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
 import { stopUnlessMayTake } from '../model/rights.rules.ts';
 import type { Held } from './locking.queries.ts';
-import type { News } from './notify.actions.ts';
+import { entryKeys, type News } from './notify.actions.ts';
 import { type ApplicationJob, enqueueForApplication, type Outcome } from './queue.actions.ts';
 
 /** What an act on an application comes to. */
@@ -43,11 +43,12 @@ export function outcomeOf(
     ...written
   } = decided;
   const own = { envelopeId: application.call.envelope.id, awardId: application.id, day: hand.today };
+  const entries = postings.map((one, rank) => sign(hand, { ...own, ...one, key: `${sent.once}/${rank}` }));
   return {
     ...written,
     act: { event, subject, data },
-    entries: postings.map((one, rank) => sign(hand, { ...own, ...one, key: `${sent.once}/${rank}` })),
-    letter: news && { ...news, hand, application },
+    entries,
+    letter: news && { announces: entryKeys(entries), ...news, hand, application },
   };
 }
 

@@ -8,6 +8,7 @@ import { assert, ok, present, refuse } from '#kit/base/result.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { worded } from '#kit/http/objection.ts';
+import { aboutLatest } from '#people/public.ts';
 import { letterRefusal } from '../agreements/answer-fields.rules.ts';
 import { type DocumentOptions, letterMailText } from '../agreements/content.actions.ts';
 import { decisionDocuments, readDocumentOptions } from '../agreements/documents.actions.ts';
@@ -73,6 +74,7 @@ export async function planRefusal(scene: StepScene, options: DocumentOptions): P
       to: ['applicant', 'manager'],
       toManager: 'copy',
       subject: 'refused',
+      about: aboutLatest(`funding/refusal/${application.id}`),
       says: letter === null ? mailWords.refused : mailWords.refusedWithText,
       text: letter ?? [decision.reasons, detailed.signatory && signature].filter(Boolean).join('\n'),
     },

@@ -1,4 +1,5 @@
 import { FormReader } from '#kit/forms/form-reader.ts';
+import { aboutLatest } from '#people/public.ts';
 import { readFirstYearlyDay } from '../applications/forms.rules.ts';
 import { stepAction } from '../applications/step.actions.ts';
 import { mailWords } from '../core/mail.messages.ts';
@@ -18,6 +19,7 @@ export const waiveReport = stepAction('waiveReport', async ({ form, application,
     news: {
       to: ['applicant'],
       subject: 'finalReport',
+      about: aboutLatest(`funding/report-waiver/${application.id}`),
       says: isWithdrawn ? mailWords.reportRequired : mailWords.reportWaived,
       text: reasons ?? '',
       facts: isWithdrawn && day ? [mailFact('finalReportDue', { day })] : [],

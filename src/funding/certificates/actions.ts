@@ -6,7 +6,7 @@ import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { readRelatedAccounts } from '../applications/accounts.queries.ts';
-import { tell } from '../applications/notify.actions.ts';
+import { retractEntry, tell } from '../applications/notify.actions.ts';
 import { readOrders } from '../applications/orders.queries.ts';
 import { applicationsById } from '../applications/queries.ts';
 import { holdEnvelopes } from '../ledger/locking.queries.ts';
@@ -151,11 +151,12 @@ export const recordMandates = ordersAction('mandate', 'payment_mandate.recorded'
     paidOn === null
       ? []
       : changed.map((order) => ({ order, ...paymentOf(order, paidOn, certificateReference(order)) }));
+  // The outbox sends the oldest message first, and the new date must come last.
+  const justBefore = new Date(hand.ctx.now().getTime() - 1);
+  for (const one of reversed) await retractEntry(tx, one, certificateWords.dateCorrected, justBefore);
   await tell(
     tx,
-    payments
-      .filter(({ order }) => !order.settlement)
-      .map(({ order, news }) => ({ ...news, hand, application: order.award })),
+    payments.map(({ order, news }) => ({ ...news, hand, application: order.award })),
   );
   return ok([
     ...reversed.map((one) => reversal(one, one.day, certificateWords.dateCorrected.fr)),
@@ -191,7 +192,7 @@ export const recordPayments = ordersAction(
 
 /** The order stays, with its appropriations reserved: it gets a new mandate or is cancelled. A payment that was posted is reversed. */
 export const rejectMandates = ordersAction('reject', 'payment_mandate.rejected', async (locked) => {
-  const { hand, read, orders } = locked;
+  const { tx, hand, read, orders } = locked;
   const [day, reason] = [read.day('day', hand.today), read.text('reason')];
   const mandates = orders.map((order) => {
     const { number = null, issuedOn = null } = mandateOf(order) ?? {};
@@ -205,6 +206,7 @@ export const rejectMandates = ordersAction('reject', 'payment_mandate.rejected',
   if (!typed.ok) return typed;
   await addMandates(locked, mandates);
   // The ledger is public, and the reason may name an account.
+  for (const one of reversed) await retractEntry(tx, one, certificateWords.mandateRejected, hand.ctx.now());
   return ok(reversed.map((one) => reversal(one, day, certificateWords.mandateRejected.fr)));
 });
 

@@ -5,6 +5,7 @@ import { linkTo, payableLoans, press } from '../../../test/harness/bank-steps.ts
 import { amends } from '../../../test/harness/follow-up-steps.ts';
 import { abroad, acceptsCopy, anotherFile, fills, says } from '../../../test/harness/funding-steps.ts';
 import { canReadPdf, pdfText } from '../../../test/harness/pdf-text.ts';
+import { correctionsAfter } from '../../../test/harness/sent-mail.ts';
 import { openTasks } from '../../../test/harness/task-pages.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { documentNames } from '../agreements/documents.messages.ts';
@@ -75,13 +76,20 @@ onPeople(
       422,
       certificateRefusals.OPERATOR_REVERSES.fr,
     );
-    says(await fills(operator, rejection, { reason: 'Retour' }), 200);
+    const rejected = await correctionsAfter(world, () => fills(operator, rejection, { reason: 'Retour' }));
+    assert.match(rejected.map((one) => one.text).join(), /est annulé.*Rejet du mandat/);
     assert.deepEqual((await paid()).sort(), [0n, 900_050n]);
 
     world.at('2026-11-24T09:00:00Z');
     const later = await world.enter('mandate/operator');
     const edit = linkTo(await later.get(paymentsPath), w.editMandate.fr);
-    says(await fills(later, edit, { paidOn: '2026-11-24' }), 200, 'Payé le 24');
+    const redated = await correctionsAfter(world, async () =>
+      says(await fills(later, edit, { paidOn: '2026-11-24' }), 200, 'Payé le 24'),
+    );
+    assert.match(
+      redated.map((one) => one.text).join(),
+      /23\snovembre 2026 est annulé.*Correction de la date/,
+    );
     assert.deepEqual((await paid()).sort(), [0n, 900_050n]);
     assert.equal((await verifyBooks(world.ctx)).intact, true);
   },

@@ -3,6 +3,7 @@ import { inLang, type Said } from '#kit/base/i18n.ts';
 import { formatAmount, sumCents } from '#kit/base/money.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { ActPage, ActScreens } from '#kit/forms/act-screens.tsx';
+import { toThoseTold } from '#kit/forms/mailed.ts';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { withSelection } from '#kit/lists/rows.ts';
@@ -202,10 +203,12 @@ export const mandateOrPaymentForm: ActScreens = {
   post: async (visit) => (await formAsked(visit)).post(visit),
 };
 
-export const rejectionForm = stepForm('reject', rejectMandates, (visit, [first]) => {
+export const rejectionForm = stepForm('reject', rejectMandates, (visit, orders) => {
   const w = inLang(certificateWords, visit.lang);
+  const [first] = orders;
   const mandate = first && mandateOf(first);
   return {
+    mails: orders.some((one) => one.settlement) ? toThoseTold : null,
     button: selectionWords.save[visit.lang],
     values: { day: mandate?.rejectedOn ?? actionContextOf(visit).today, reason: mandate?.reason },
     questions: [

@@ -1,3 +1,6 @@
+import type { Said } from '#kit/base/i18n.ts';
+import type { EntryKind } from '../model/entry.rules.ts';
+
 export const mailWords = {
   reopened: {
     fr: 'L’aide est rouverte : ses rapports sont de nouveau attendus. Motifs : {text}',
@@ -114,6 +117,30 @@ export const mailWords = {
     en: 'For your information, here is a copy of the message sent to the applicant.',
   },
 } as const;
+
+/** The kinds of entry that mail announces, each with what is said of its reversal. */
+export const reversalWords: Partial<Record<EntryKind, Said>> = {
+  commitment: {
+    fr: 'L’attribution de {amount} est annulée : ce montant ne sera pas versé. Motif : {text}',
+    en: 'The award of {amount} has been cancelled, and this amount will not be paid. Reason: {text}',
+  },
+  decommitment: {
+    fr: 'Le montant de {amount}, qui avait été retiré de l’aide, est de nouveau attribué. Motif : {text}',
+    en: 'The {amount} that was taken off the award has been awarded again. Reason: {text}',
+  },
+  validation: {
+    fr: 'L’accord pour verser {amount} est retiré. Ce montant reste attribué. Motif : {text}',
+    en: 'The approval to pay {amount} has been withdrawn. This amount is still awarded. Reason: {text}',
+  },
+  payment: {
+    fr: 'Le paiement de {amount} daté du {day} est annulé dans nos comptes : ne le comptez pas comme versé. Motif : {text}',
+    en: 'The payment of {amount} dated {day} has been cancelled in our books. Do not count it as paid. Reason: {text}',
+  },
+  repayment: {
+    fr: 'Le remboursement de {amount} daté du {day} est annulé dans nos comptes. Motif : {text}',
+    en: 'The repayment of {amount} dated {day} has been cancelled in our books. Reason: {text}',
+  },
+};
 
 /** What is owed, before its day and after: the same sentence on the page and in the reminder. */
 export const reminderWords = {

@@ -127,12 +127,12 @@ export async function decideGrants(
 export async function mailShortlisted(
   tx: Tx,
   context: ActionContext,
-  { applicationIds, says, text }: ShortlistMail,
+  { applicationIds, says, text, keyOf }: ShortlistMail,
 ): Promise<void> {
   const applications = await applicationsById({ db: readOnly(tx) }, applicationIds);
   const news = { hand: context, to: ['applicant'], subject: 'shortlisted', says, text } as const;
   await tell(
     tx,
-    applications.map((application) => ({ ...news, application })),
+    applications.map((application) => ({ ...news, application, announces: [keyOf(application.id)] })),
   );
 }

@@ -1,11 +1,13 @@
 import { contentHash } from '#journal/action.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
+import type { Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Held } from '../applications/locking.queries.ts';
+import { retractEntry } from '../applications/notify.actions.ts';
 import { applicationsById } from '../applications/queries.ts';
 import { enqueueForApplication, enqueueForEnvelopes } from '../applications/queue.actions.ts';
 import { ceilingsPassed } from '../calls/ceilings.rules.ts';
@@ -72,6 +74,7 @@ export async function reverseEntry(hand: ActionContext, entry: Entry, sent: Sent
     return read.result({
       act: { event: 'entry.reversed', subject: `funding/entry/${entry.id}` },
       entries: [sign(hand, { ...entry, ...typed, reverses: entry.id })],
+      elsewhere: (tx: Tx) => retractEntry(tx, entry, { fr: typed.act, en: typed.act }, hand.ctx.now()),
     });
   };
   if (award) return enqueueForApplication(hand, award, sent, plan);

@@ -3,11 +3,13 @@ import { ok } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { hiddenField } from '#kit/fields/field-form.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
+import { toThoseTold } from '#kit/forms/mailed.ts';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { findApplication } from '../applications/queries.ts';
 import { fundingCrumb } from '../core/layout.component.tsx';
+import { reversalWords } from '../core/mail.messages.ts';
 import { axisNames, fundingWords, kindNames } from '../core/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { EntryTable, entryQuestions } from '../ledger/entries.component.tsx';
@@ -219,5 +221,6 @@ export const reversalForm = actScreens({
       questions: [day, act],
     };
   },
+  mails: (_, entry) => (entry.kind in reversalWords ? toThoseTold : null),
   act: (visit, entry, sent) => reverseEntry(actionContextOf(visit), entry, sent),
 });

@@ -7,6 +7,7 @@ import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Held } from '../applications/locking.queries.ts';
+import { paymentKey } from '../applications/notify.actions.ts';
 import { enqueueForApplication } from '../applications/queue.actions.ts';
 import { outcomeOf } from '../applications/step.actions.ts';
 import { mailFact, trancheFactsOf } from '../core/mail-facts.messages.ts';
@@ -208,6 +209,7 @@ export function paymentOf(order: Order, day: string, bankReference: string) {
         mailFact('bankReference', { text: bankReference }),
       ],
       text: accountEnding(order.account),
+      announces: [paymentKey(order.id)],
     },
   } as const;
 }

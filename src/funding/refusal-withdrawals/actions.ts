@@ -7,6 +7,7 @@ import type { Sent } from '#kit/forms/act-screens.tsx';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
 import type { Form } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import { aboutLatest } from '#people/public.ts';
 import { type News, tell } from '../applications/notify.actions.ts';
 import { applicationsById } from '../applications/queries.ts';
 import { stepAction } from '../applications/step.actions.ts';
@@ -27,11 +28,12 @@ function readReasons(form: Form): Result<string, Objection<FieldRefusal>> {
   return read.result(read.text('reasons', 5000));
 }
 
-function newsOf({ decision }: Refused, reasons: string): News {
+function newsOf({ id, decision }: Refused, reasons: string): News {
   return {
     to: ['applicant', 'manager'],
     toManager: 'copy',
     subject: 'refusalWithdrawn',
+    about: aboutLatest(`funding/refusal/${id}`),
     says: mailWords.refusalWithdrawn,
     day: decision.day,
     text: reasons,

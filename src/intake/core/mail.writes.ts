@@ -1,5 +1,6 @@
 import { addressIn, type Said } from '#kit/base/i18n.ts';
 import { translatedMail } from '#kit/base/mail-text.ts';
+import type { MailAbout } from '#kit/context/mail-topic.ts';
 import type { Role } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { type Particulars, worded } from '#kit/http/objection.ts';
@@ -14,13 +15,14 @@ export interface Audience {
   readonly path: string;
   /** Null while the example is loaded, which writes to nobody. */
   readonly publicUrl: string | null;
+  readonly about?: MailAbout;
 }
 
 /** One mail to each person who holds one of these roles in one of these organisations. */
 export async function mailTeams(
   tx: Tx,
   at: Date,
-  { organisationIds, roles, subject, path, publicUrl }: Audience,
+  { organisationIds, roles, subject, path, publicUrl, about }: Audience,
   text: Said,
   particulars?: Particulars,
 ): Promise<void> {
@@ -33,6 +35,11 @@ export async function mailTeams(
   const recipients = [...Map.groupBy(holders, (one) => one.email)];
   await addMessages(
     tx,
-    recipients.map(([recipient, held]) => ({ recipient, ...mail, about: held.map(aboutRole), at })),
+    recipients.map(([recipient, held]) => ({
+      recipient,
+      ...mail,
+      about: held.map(aboutRole).concat(about ?? []),
+      at,
+    })),
   );
 }

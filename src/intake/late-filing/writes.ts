@@ -5,6 +5,7 @@ import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { Gate } from '#kit/http/route.ts';
+import { aboutLatest } from '#people/public.ts';
 import { mailTeams } from '../core/mail.writes.ts';
 import { callMailSubject } from '../core/subjects.rules.ts';
 import { type LateFiling, type LateFilingCall, lateFilingMail } from './rules.ts';
@@ -32,6 +33,7 @@ export function recordLateFiling(
         subject: callMailSubject('lateFiling', call.title),
         path: until === null ? call.path : call.applyPath,
         publicUrl: hand.publicUrl,
+        about: aboutLatest(`intake/late-filing/${call.key}/${organisationId}`),
       };
       await mailTeams(tx, at, audience, lateFilingMail(values), until === null ? {} : { day: until });
       return ok(null);

@@ -57,6 +57,8 @@ export interface JuryCall {
 
 /** The mail that tells applicants that they are in the second round. */
 export interface ShortlistMail {
+  /** What the mail about an application announces. */
+  readonly keyOf: (applicationId: string) => string;
   readonly applicationIds: readonly string[];
   /** Its `{text}` is the manager's own message. */
   readonly says: Said;

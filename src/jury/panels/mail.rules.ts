@@ -85,3 +85,16 @@ export function jurorMail(
     body: parts[lang].filter(Boolean).join(' ').replace(' \n', '\n') + (signature && `\n\n-- \n${signature}`),
   };
 }
+
+export const seatWithdrawn: Said = {
+  fr: 'Vous ne faites plus partie de ce jury, et votre lien ne fonctionne plus.',
+  en: 'You are no longer on this jury, and your link no longer works.',
+};
+
+export function newDueDay(dueOn: string | null): Said {
+  if (dueOn === null) return { fr: 'La date limite est retirée.', en: 'There is no longer a deadline.' };
+  return {
+    fr: `Vos notes sont désormais attendues au plus tard le ${formatPartialDate(dueOn, 'fr')}.`,
+    en: `Your scores are now due by ${formatPartialDate(dueOn, 'en')}.`,
+  };
+}

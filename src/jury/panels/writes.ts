@@ -46,6 +46,11 @@ export async function issueLinks(tx: Tx, at: Date, jurors: readonly Juror[]): Pr
   }));
 }
 
+/** What a juror's mail announces: their seat, and the day by which to score. */
+export function jurorKey({ id }: Pick<Juror, 'id'>): string {
+  return `jury/juror/${id}`;
+}
+
 /** Mails each of these jurors a new link. Their earlier links keep working until they expire. */
 export async function mailJurors(
   tx: Tx,
@@ -71,7 +76,15 @@ export async function mailJurors(
       aboutLink({ kind: jurorLinkKind, hash }),
       mailAbout({ name: jurorTopicName }, id, asksReviews ? String(pending) : null),
     ];
-    return { ...mail, recipient: email, from, about, usefulUntil: expiresAt, at };
+    return {
+      ...mail,
+      recipient: email,
+      from,
+      about,
+      announces: [jurorKey({ id })],
+      usefulUntil: expiresAt,
+      at,
+    };
   });
   await addMessages(tx, messages);
 }

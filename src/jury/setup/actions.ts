@@ -9,7 +9,7 @@ import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { signedIn } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
-import { revokeLinksWhere } from '#people/writes.ts';
+import { amendMessages, retractMessages, revokeLinksWhere } from '#people/writes.ts';
 import type { JuryCall } from '../model/call.rules.ts';
 import {
   activeJurors,
@@ -22,11 +22,11 @@ import {
 } from '../model/jury.rules.ts';
 import { type Invited, jurorsMax, type PastedAddresses } from '../panels/addresses.rules.ts';
 import { jurorLinkKind } from '../panels/link-kind.rules.ts';
-import type { IssuedLink } from '../panels/mail.rules.ts';
+import { type IssuedLink, newDueDay, seatWithdrawn } from '../panels/mail.rules.ts';
 import type { PlanMode } from '../panels/plan.rules.ts';
 import { lockJury, readJury } from '../panels/queries.ts';
 import { settingsOf, type TypedSettings, withStoredNames } from '../panels/settings.rules.ts';
-import { issueLinks, type Moment, mailJurors, updateAssignments } from '../panels/writes.ts';
+import { issueLinks, jurorKey, type Moment, mailJurors, updateAssignments } from '../panels/writes.ts';
 import { addAssignments, recordConflicts } from '../reviews/pairs.writes.ts';
 
 type Done<T = null> = Promise<Result<T, Objection>>;
@@ -146,6 +146,7 @@ export function removeJuror(
     if (!juror) return jurorGone;
     await sql`update jury.juror set removed_at = ${asked.ctx.now()} where id = ${juror.id}`.execute(tx);
     await revokeLinksWhere(tx, jurorLinkKind, sql`juror_id = ${juror.id}`, asked.ctx.now());
+    await retractMessages(tx, [jurorKey(juror)], seatWithdrawn, asked.ctx.now());
     if (replacement) return seat(tx, asked, jury.panel.id, replacement, jury);
     await settle(tx, asked, 'complete', jury);
     return ok(null);
@@ -198,6 +199,8 @@ export function correctSettings(asked: Submission<TypedSettings>): Done {
     const { grid, readers, dueOn } = settingsOf(typed, jury.panel);
     await sql`update jury.panel set grid = ${JSON.stringify(grid)}::text::jsonb, readers = ${readers}, due_on = ${dueOn}
       where id = ${jury.panel.id}`.execute(tx);
+    if (dueOn !== jury.panel.dueOn && jury.panel.closedAt === null)
+      await amendMessages(tx, activeJurors(jury).map(jurorKey), newDueDay(dueOn), asked.ctx.now());
     await settle(tx, asked, readers === jury.panel.readers ? 'complete' : 'rebalance', jury);
     return ok(null);
   });

@@ -22,7 +22,7 @@ import type { Invited, PastedAddresses } from '../panels/addresses.rules.ts';
 import { employerFields } from '../panels/employer.component.ts';
 import { invitedQuery, jurorsField } from '../panels/invitations.component.tsx';
 import type { IssuedLink } from '../panels/mail.rules.ts';
-import { toReassigned } from '../panels/mailed.component.ts';
+import { ifDueChanged, toReassigned, toRemoved } from '../panels/mailed.component.ts';
 import { addressRefusals, juryWords } from '../panels/messages.ts';
 import { type Settings, type TypedSettings, typedSettings } from '../panels/settings.rules.ts';
 import {
@@ -109,7 +109,7 @@ const settings: ManagerForm<TypedSettings, null> = {
     data: { jury: 'settings' },
     button: setupWords.saveSettings[lang],
   }),
-  mails: (_, { jury }) => toReassigned(jury),
+  mails: (_, { jury }) => toReassigned(jury, ifDueChanged),
   act: correctSettings,
 };
 
@@ -136,7 +136,7 @@ const remove: ManagerForm<OnJuror & { readonly replacement: PastedAddresses | nu
     intro: setupWords.removeMeans[lang],
     button: { label: setupWords.removeNow[lang], kind: 'danger' },
   }),
-  mails: (_, { jury }) => toReassigned(jury),
+  mails: toRemoved,
   act: removeJuror,
   query: (invited) => (invited ? invitedQuery(invited) : '?fait=1'),
 };

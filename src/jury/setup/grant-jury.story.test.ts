@@ -21,6 +21,7 @@ import {
 } from '../../../test/harness/jury-leaks.ts';
 import { exported } from '../../../test/harness/list-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
+import { correctedAfter } from '../../../test/harness/sent-mail.ts';
 import { lastEntry, outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { openTasks } from '../../../test/harness/task-pages.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
@@ -197,7 +198,10 @@ onEmpty(
     await manager.post(reviews, { act: 'lift', juror: anaId });
     assert.equal((await ranking(manager))[0], 'Projet 1 1 3 1 0');
 
-    await manager.post(jury, { act: 'remove', juror: anaId, jurors: cyd });
+    const postpone = () => press(manager, setupWords.saveSettings, { dueOn: '2027-03-01' });
+    assert.deepEqual(await correctedAfter(world, postpone), [ana, bob, founder].sort());
+    const remove = () => manager.post(jury, { act: 'remove', juror: anaId, jurors: cyd });
+    assert.deepEqual(await correctedAfter(world, remove), [ana]);
     (await a.visitor.get(a.path)).withStatus(404).shows(scoringWords.linkGone);
     assert.equal((await ranking(manager))[0], 'Projet 1 - - 0 -');
     await press(manager, juryWords.invite, { jurors: ana });

@@ -9,6 +9,7 @@ import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { signedIn } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
+import { retractMessages } from '#people/writes.ts';
 import type { CallKind, JuryCall } from '../model/call.rules.ts';
 import { lockJury } from '../panels/queries.ts';
 import { secondRoundOf, shortlistOf } from '../panels/second-round.queries.ts';
@@ -26,6 +27,10 @@ async function storeShortlist(tx: Tx, subject: string, ids: readonly string[], a
     select id, ${subject}, "applicationId", ${at}::timestamptz
     from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb) as listed (id uuid, "applicationId" uuid)
     on conflict on constraint shortlist_once do nothing`.execute(tx);
+}
+
+function shortlistKey(applicationId: string): string {
+  return `jury/shortlist/${applicationId}`;
 }
 
 export interface SavedShortlist {
@@ -57,11 +62,18 @@ export function saveShortlist(
       if (!next.ok) return next;
       const before = await lockJury(tx, at, secondRoundOf(call));
       await storeShortlist(tx, call.subject, next.value, at);
+      const removed = [...current].filter((id) => !next.value.includes(id));
+      await retractMessages(tx, removed.map(shortlistKey), shortlistWords.removedMail, at);
       const applicationIds = notifiedIds(ranking, current, next.value, values.notify);
       const notified = applicationIds.length;
       if (notified > 0) {
         const says = values.message ? shortlistWords.mailWithMessage : shortlistWords.mail;
-        await kind.mailShortlisted(tx, context, call, { applicationIds, says, text: values.message ?? '' });
+        await kind.mailShortlisted(tx, context, call, {
+          applicationIds,
+          says,
+          text: values.message ?? '',
+          keyOf: shortlistKey,
+        });
       }
       if (!before) return ok({ needsJury: next.value.length > 0, notified });
       const after = found(await lockJury(tx, at, before.call));

@@ -45,6 +45,10 @@ export const shortlistWords = {
     fr: 'Votre dossier est admis au second tour de la sélection. La décision vous sera communiquée ensuite.',
     en: 'Your application is through to the second round of the selection. You will be told the decision afterwards.',
   },
+  removedMail: {
+    fr: 'Votre dossier n’est plus sur la liste du second tour. La décision vous sera communiquée ensuite.',
+    en: 'Your application is no longer on the list for the second round. You will be told the decision later.',
+  },
   mailWithMessage: {
     fr: 'Votre dossier est admis au second tour de la sélection.\n\n{text}\n',
     en: 'Your application is through to the second round of the selection.\n\n{text}\n',

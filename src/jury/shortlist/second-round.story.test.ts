@@ -1,4 +1,5 @@
 // NLnet's rule: weights of 30, 40 and 30 on a scale of 7, and a second stage above 5. The projects are fictitious.
+
 import assert from 'node:assert/strict';
 import { stepTitles } from '#funding/applications/messages.ts';
 import { bulkWords } from '#funding/decisions/messages.ts';
@@ -14,6 +15,7 @@ import { assertAbsent } from '../../../test/harness/jury-leaks.ts';
 import { exported } from '../../../test/harness/list-steps.ts';
 import { ownProgramme } from '../../../test/harness/own-programme.ts';
 import { applyFor, decide, openPlaceCall } from '../../../test/harness/place-steps.ts';
+import { correctedAfter } from '../../../test/harness/sent-mail.ts';
 import { lastEntry, outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onEmpty } from '../../../test/harness/world.ts';
@@ -265,7 +267,7 @@ onEmpty(
       'refused',
     ]);
 
-    await pick({ application: [] });
+    assert.deepEqual(await correctedAfter(world, () => pick({ application: [] })), [mail.to]);
     assert.deepEqual(choicesOn(await office.get(`${base}/decision`), [one, three]), ['chosen', 'refused']);
     await pick({ application: [one, three] });
     await decide(office, call, { [one]: 'waiting' });

@@ -23,6 +23,7 @@ export const mailConditions = {
   addressGiven: { fr: 'Si une adresse est saisie', en: 'If an address is entered' },
   addressChanged: { fr: 'Si l’adresse change', en: 'If the address changes' },
   closingChanged: { fr: 'Si la clôture change', en: 'If the deadline changes' },
+  dayChanged: { fr: 'Si la date change', en: 'If the date changes' },
   accessGiven: { fr: 'Si vous donnez un accès ou un rôle', en: 'If you give access or a role' },
 } as const satisfies Record<string, Said>;
 
@@ -30,6 +31,11 @@ export const toOne: Mailed = { to: 1 };
 
 /** For a form that mails the person who fills it in. */
 export const toSelf: Mailed = { to: { fr: 'votre adresse', en: 'your address' } };
+
+/** For a form that undoes or corrects what a mail announced. */
+export const toThoseTold: Mailed = {
+  to: { fr: 'chaque personne déjà prévenue', en: 'each person who was already told' },
+};
 
 export const toEachAddress: Mailed = { to: { fr: 'chaque adresse saisie', en: 'each address entered' } };
 

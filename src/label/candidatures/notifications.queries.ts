@@ -4,7 +4,7 @@ import { addressesOf, addressesOfRole, teamOf } from '#people/public.ts';
 import { addMessage, type Message } from '#people/writes.ts';
 import type { FileNow } from './progress.queries.ts';
 
-export interface MailSaid extends Pick<Message, 'from'> {
+export interface MailSaid extends Pick<Message, 'from' | 'about' | 'announces'> {
   readonly subject: string;
   readonly body: string;
 }

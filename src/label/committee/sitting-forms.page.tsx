@@ -5,6 +5,7 @@ import { present } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
+import { mailConditions, toThoseTold } from '#kit/forms/mailed.ts';
 import { formWords } from '#kit/forms/messages.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -220,6 +221,7 @@ export const agendaForm = fieldForm({
       button: committeeWords[draftOf(dossiers) === null ? 'put' : 'putAgain'][visit.lang],
     };
   },
+  mails: { ...toThoseTold, when: mailConditions.dayChanged },
   act: async ({ ctx, viewer }, { session, dossiers }, { values: { organisation, pins, schedule }, once }) => {
     const planned = schedule
       ? plannedFor(schedule)

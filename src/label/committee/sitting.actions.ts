@@ -22,6 +22,7 @@ import {
   findSessionCommittee,
   subjectOf,
 } from '../jury/committee.queries.ts';
+import { announceDay } from '../jury/experts.actions.ts';
 import { findSession } from '../jury/sessions.queries.ts';
 import type { CommitteeTables } from '../model/jury.tables.ts';
 import { agendaWords } from './messages.ts';
@@ -100,7 +101,7 @@ export async function putOnSitting(
         one.conflicts.map((personId) => ({ subject: subjectOf(one.candidatureId), personId })),
       );
       await noteKnownInterests(tx, sitting.sittingId, [...interests, ...candidates], at);
-      if (draft === null) await setDay(tx, session.id, day);
+      if (draft === null) await setDay(tx, session.id, day, at);
       const placed = ordered.filter((one) => one.state === 'proposed');
       const refused = await takeThere(tx, at, viewer, placed, day);
       if (refused.length > 0) return refuse(...refused);
@@ -131,7 +132,8 @@ function itemOf({ candidatureId, title }: CommitteeDossier): AgendaItem {
   };
 }
 
-async function setDay(tx: Tx, sessionId: string, day: string): Promise<void> {
+async function setDay(tx: Tx, sessionId: string, day: string, at: Date): Promise<void> {
+  await announceDay(tx, sessionId, day, at);
   await tx
     .withTables<CommitteeTables>()
     .updateTable('label.session')

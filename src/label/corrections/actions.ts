@@ -4,16 +4,19 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { readOnly } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
+import { amendMessages } from '#people/writes.ts';
 import { mayCorrectOpening } from '../candidatures/corrections.queries.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { labelPermissions, lifePermissions } from '../core/permissions.ts';
 import { isOpenFinding, readAudit } from '../decisions/audit.queries.ts';
 import type { Meeting } from '../follow-up/follow-up-form.rules.ts';
+import { announceDay } from '../jury/experts.actions.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
 import type { JuryTables } from '../model/jury.tables.ts';
 import type { CandidatureRow, CandidatureTables, LabelTables } from '../model/tables.ts';
 import type { Aim } from '../opening/form.rules.ts';
+import { waiverMails } from './messages.ts';
 
 const office = those(officePermissions, 'instruction.keep');
 const jury = those(officePermissions, 'jury.keep');
@@ -95,9 +98,16 @@ export function correctWaiver(
       subject: `label/candidature/${id}`,
       apply: async (tx) => {
         const { state } = await holdCandidature(tx, id);
-        return eventsFor('programme_office', state).includes('item_waived')
-          ? undefined
-          : { field: null, code: 'REVIEW_OVER' };
+        if (!eventsFor('programme_office', state).includes('item_waived'))
+          return { field: null, code: 'REVIEW_OVER' };
+        if (request.action === 'withdrawn' || request.action === 'restored')
+          await amendMessages(
+            tx,
+            [`label/waiver/${request.record.id}`],
+            waiverMails[request.action],
+            ctx.now(),
+          );
+        return undefined;
       },
     },
   );
@@ -146,6 +156,7 @@ export function correctSession(
       allowed: jury,
       subject: `label/session/${id}`,
       apply: async (tx, { content }) => {
+        if (session) await announceDay(tx, id, session.sitsOn, ctx.now());
         if (content)
           await tx
             .withTables<JuryTables>()

@@ -3,6 +3,7 @@ import { correct, linkWith } from '../../../test/harness/corrections.ts';
 import { acceptRehearsal, fileRehearsal, rehearsalDesk } from '../../../test/harness/filed-candidature.ts';
 import { fills, says } from '../../../test/harness/funding-steps.ts';
 import { addLabelled } from '../../../test/harness/life-steps.ts';
+import { correctionsAfter } from '../../../test/harness/sent-mail.ts';
 import { story } from '../../../test/harness/world.ts';
 import { recordRefusals } from './messages.ts';
 
@@ -30,9 +31,10 @@ story('a title, a note, a waiver, a session and a meeting are corrected', async 
     reason: 'Motif faux',
     basis: 'Acte 1',
   });
-  const waiver = linkWith(waivers, '/dispenses/');
+  const waiver = linkWith(waivers, '/dispenses/totem');
   says(await correct(office, waiver, 'save', { whyFr: 'Motif juste' }), 200, 'Motif juste');
-  await correct(office, waiver, 'withdraw');
+  const [withdrawn] = await correctionsAfter(world, () => correct(office, waiver, 'withdraw'));
+  assert.match(withdrawn?.text ?? '', /dispense est retirée/);
   assert.doesNotMatch((await office.get(waivers.path)).text, /Motif juste/);
 
   const session = linkWith(await office.get('/jury/repetition'), '/correction');

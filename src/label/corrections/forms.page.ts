@@ -4,6 +4,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { may } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { ask } from '#kit/fields/ask.ts';
+import { mailConditions, toThoseTold } from '#kit/forms/mailed.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { perimeterText } from '#register/public.ts';
@@ -109,6 +110,10 @@ export const waiverCorrection = correctionScreens({
       basis: waiver.basis === null ? basis.optional() : basis,
     });
   },
+  mails: {
+    ...toThoseTold,
+    when: { fr: 'Si vous la retirez ou la rétablissez', en: 'If you withdraw or restore it' },
+  },
   page: ({ lang }, { file, waiver: { item, reason, basis } }) => {
     const w = inLang(instructionWords, lang);
     const name = callItems(file.call.content).find((one) => one.key === item)?.name ?? { fr: item, en: item };
@@ -193,6 +198,7 @@ export const sessionCorrection = correctionScreens({
     withdrawable: false,
     isPrivate: true,
   }),
+  mails: { ...toThoseTold, when: mailConditions.dayChanged },
   act: ({ ctx }, _, request) => correctSession(ctx, request),
   refusals,
 });

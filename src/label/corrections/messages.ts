@@ -31,3 +31,11 @@ export const recordRefusals = {
     en: 'The decision not to require an item can only be changed while the application is under review.',
   },
 } as const;
+
+export const waiverMails = {
+  withdrawn: {
+    fr: 'La dispense est retirée : cet élément du dossier est de nouveau demandé.',
+    en: 'The waiver has been withdrawn. This part of the application is required again.',
+  },
+  restored: { fr: 'La dispense est rétablie.', en: 'The waiver has been restored.' },
+} as const;

@@ -74,7 +74,10 @@ export async function grantWaiver(
         })
         .execute();
       const link = input.linkTo(`/candidatures/${slug}/dossier/verification`);
-      await tellTeam(tx, at, file, instructionMail('waived', file.title, link));
+      await tellTeam(tx, at, file, {
+        ...instructionMail('waived', file.title, link),
+        announces: [`label/waiver/${id}/${item}`],
+      });
       return ok(null);
     },
     constraints: { waiver_once: 'ALREADY_WAIVED' },

@@ -1,14 +1,15 @@
+import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { mailAbout } from '#kit/context/mail-topic.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
-import { readOnly } from '#kit/db/database.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
 import { hidden } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { addressesOf } from '#people/public.ts';
-import { addMessage } from '#people/writes.ts';
+import { addMessage, amendMessages, retractMessages } from '#people/writes.ts';
 import { holdSession } from '../candidatures/locks.queries.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { signature } from '../core/permissions.ts';
@@ -20,7 +21,7 @@ import { type ProfileDraft, promiseVersion } from './expert-profile.rules.ts';
 import { knownExperts } from './identities.queries.ts';
 import { activeConflicts } from './jury.queries.ts';
 import { expertInvitedTopic } from './mail-topic.queries.ts';
-import { juryMessage } from './messages.ts';
+import { invitationWithdrawn, juryMessage, newSessionDay } from './messages.ts';
 import { findSession, sessionDossiers, toldSession } from './sessions.queries.ts';
 
 /** `CONFLICTS_CHANGED`: not those the office had read. `ALL_IN_CONFLICT`: nothing of this session could be entrusted to them. */
@@ -72,11 +73,35 @@ export async function inviteExpert(
         })
         .execute();
       const message = juryMessage('invite', toldSession(session), publicUrl);
-      await addMessage(tx, { recipient: address, ...message, about: mailAbout(expertInvitedTopic, id) }, at);
+      await addMessage(
+        tx,
+        {
+          recipient: address,
+          ...message,
+          about: mailAbout(expertInvitedTopic, id),
+          announces: [invitationKey({ id })],
+        },
+        at,
+      );
       return ok(null);
     },
     constraints: { jury_invitation_once: 'ALREADY_INVITED' },
   });
+}
+
+/** What an expert's invitation announces: their seat, and the session's day. */
+export function invitationKey({ id }: { readonly id: string }): string {
+  return `label/invitation/${id}`;
+}
+
+/** Tells the invited experts, if this is not the day that the session has. Call it before the day is stored. */
+export async function announceDay(tx: Tx, sessionId: string, day: string | null, at: Date): Promise<void> {
+  const { rows } = await sql<{ id: string }>`select invitation.id from label.jury_invitation as invitation
+    join label.session on session.id = session_id
+    where session_id = ${sessionId} and ended_at is null and sits_on is distinct from ${day}::date`.execute(
+    tx,
+  );
+  await amendMessages(tx, rows.map(invitationKey), newSessionDay(day), at);
 }
 
 export type AnswerInvitationRefusal = 'PROMISE_REQUIRED' | 'ALREADY_ANSWERED';
@@ -169,6 +194,7 @@ export async function removeExpert(
         .returning('id')
         .executeTakeFirst();
       if (!ended) throw new Stop('NOT_FOUND');
+      await retractMessages(tx, [invitationKey(ended)], invitationWithdrawn, at);
       await keepOutOfSession(tx, at, session.id, input.expertId);
       const which = { sessionId: session.id, expertId: input.expertId };
       return ok(await endAssignments(tx, at, which, input.reason));

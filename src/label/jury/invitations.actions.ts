@@ -15,6 +15,7 @@ import { holdSession } from '../candidatures/locks.queries.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { refreshConflicts } from './conflict-refresh.actions.ts';
 import { withdrawnEvents } from './end-assignments.actions.ts';
+import { invitationKey } from './experts.actions.ts';
 import { expertInvitedTopic } from './mail-topic.queries.ts';
 import { juryMessage } from './messages.ts';
 import { findSession, toldSession } from './sessions.queries.ts';
@@ -69,6 +70,7 @@ export function invitePasted(
           recipient,
           ...message,
           about: mailAbout(expertInvitedTopic, id),
+          announces: [invitationKey({ id })],
           at,
         })),
       );

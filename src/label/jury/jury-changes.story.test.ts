@@ -8,6 +8,7 @@ import {
   plan,
   sittingPath,
 } from '../../../test/harness/committee-steps.ts';
+import { correct } from '../../../test/harness/corrections.ts';
 import {
   enterExpert,
   entrust,
@@ -19,6 +20,7 @@ import {
 } from '../../../test/harness/jury-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { runTask } from '../../../test/harness/scheduler.ts';
+import { correctionsAfter } from '../../../test/harness/sent-mail.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 import { settleConflicts } from './conflict-refresh.actions.ts';
 
@@ -196,3 +198,18 @@ for (const how of ['removed', 'declined'])
       if (when === 'during') await leave();
       assert.match((await hall.press('Ouvrir le point 1')).text, /quorum de 4 atteint \(6 présents\)/);
     });
+
+story('an invited expert is told of a new day, then of their removal', async (world) => {
+  await openSession(world);
+  const office = await world.enter('mandate/programme-office');
+  const path = sittingPath.replace('/seance', '');
+  await office.submit(await office.get(path), 'Inviter, Expert 6 (fictif)');
+  const move = () => correct(office, `${path}/correction`, 'save', { sitsOn: '2027-03-02' });
+  assert.match((await correctionsAfter(world, move)).at(-1)?.text ?? '', /fixée au 2\smars 2027/);
+  const remove = () => office.post(`${path}/experts/${expertId(6)}/retrait`, { reason: 'Indisponible.' });
+  const removed = await correctionsAfter(world, remove);
+  assert.deepEqual(
+    removed.map((one) => /invitation à cette séance est retirée/.test(one.text)),
+    [true],
+  );
+});

@@ -1,6 +1,7 @@
 import { counted } from '#kit/base/grammar.ts';
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { type TranslatedMail, translatedMail } from '#kit/base/mail-text.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
 
 /** What the programme office reads of its sessions and of who sits there. */
 export const juryWords = {
@@ -238,4 +239,18 @@ export function juryMessage(
       body: inLang(words, lang)[kind](session.title[lang], session.day?.[lang] ?? null, href),
     };
   });
+}
+
+export const invitationWithdrawn: Said = {
+  fr: 'Votre invitation à cette séance est retirée.',
+  en: 'Your invitation to this meeting has been withdrawn.',
+};
+
+export function newSessionDay(day: string | null): Said {
+  if (day === null)
+    return { fr: 'La date de la séance n’est plus fixée.', en: 'The meeting no longer has a date.' };
+  return {
+    fr: `La séance est fixée au ${formatPartialDate(day, 'fr')}.`,
+    en: `The meeting is set for ${formatPartialDate(day, 'en')}.`,
+  };
 }

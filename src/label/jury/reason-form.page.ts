@@ -1,6 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { type Result, refuse } from '#kit/base/result.ts';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
+import type { Mailed } from '#kit/forms/mailed.ts';
 import type { Fault } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { reasonFaults } from './declaration-form.rules.ts';
@@ -15,12 +16,13 @@ export interface ReasonTarget {
 interface Removal {
   readonly words: { readonly folded: Said; readonly intro: Said; readonly button: Said };
   readonly refusals?: Readonly<Record<string, Said>>;
+  readonly mails?: Mailed;
   act(visit: Visit, reason: string, id: string): Promise<Result<unknown, string>>;
   back(visit: Visit): string;
 }
 
 /** A folded form that removes something and asks for the reason. */
-export function reasonForm({ words, refusals, act, back }: Removal): DeclaredForm<ReasonTarget> {
+export function reasonForm({ words, refusals, mails, act, back }: Removal): DeclaredForm<ReasonTarget> {
   return declareForm<ReasonTarget, string, unknown>({
     load: async (visit) => ({ path: visit.path, id: (await visit.form()).text('id') }),
     form: ({ lang }, { path, id }) => ({
@@ -31,6 +33,7 @@ export function reasonForm({ words, refusals, act, back }: Removal): DeclaredFor
       questions: [{ kind: 'long', name: 'reason', label: juryWords.reason[lang], lines: 2, maxlength: 1500 }],
       button: { label: words.button[lang], kind: 'danger' },
     }),
+    mails,
     act: async (visit, { id = '' }, { form }) => {
       const faults = reasonFaults(form.text('reason'));
       return faults.length > 0 ? refuse(...faults) : act(visit, form.text('reason'), id);

@@ -9,7 +9,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
-import { toEachAddress, toOne } from '#kit/forms/mailed.ts';
+import { toEachAddress, toOne, toThoseTold } from '#kit/forms/mailed.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
@@ -408,6 +408,7 @@ export const pastedInvitations = fieldForm<null, string, Invited, FormField<Past
 
 export const expertRemoval = reasonForm({
   words: { folded: juryWords.remove, intro: juryWords.removeExpertMeans, button: juryWords.removeNow },
+  mails: toThoseTold,
   act: async ({ ctx, params }, reason) => {
     await removeExpert(ctx, {
       session: params['session'] ?? '',

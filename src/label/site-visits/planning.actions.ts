@@ -8,6 +8,7 @@ import { momentOf } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { canonicalJson, type Json } from '#kit/formats/canonical-json.ts';
 import { found } from '#kit/http/stop.ts';
+import { aboutLatest } from '#people/public.ts';
 import { holdFile } from '../candidatures/locks.queries.ts';
 import { tellTeam } from '../candidatures/notifications.queries.ts';
 import { fileOnDesk } from '../candidatures/progress.queries.ts';
@@ -66,7 +67,10 @@ export async function planSiteVisit(
         .execute();
       await storePlan(tx, signed, visitId, { version: 1, startsAt, plan, names });
       const link = input.linkTo(`/candidatures/${slug}/dossier/visites/${visitId}`);
-      await tellTeam(tx, at, file, visitMail('planned', startsAt, file.title, link));
+      await tellTeam(tx, at, file, {
+        ...visitMail('planned', startsAt, file.title, link),
+        about: aboutLatest(`label/visit/${visitId}`),
+      });
       return ok({ id: visitId });
     },
   });
@@ -115,7 +119,10 @@ export async function changeSiteVisit(
       const next = { version: version + 1, startsAt, plan, names };
       await storePlan(tx, signature(viewer, at), visitId, next);
       const link = input.linkTo(`/candidatures/${slug}/dossier/visites/${visitId}`);
-      await tellTeam(tx, at, file, visitMail('changed', startsAt, file.title, link));
+      await tellTeam(tx, at, file, {
+        ...visitMail('changed', startsAt, file.title, link),
+        about: aboutLatest(`label/visit/${visitId}`),
+      });
       return ok(null);
     },
   });
@@ -151,7 +158,10 @@ export async function cancelSiteVisit(
       await turnVisit(tx, visitId, 'cancelled');
       await forgetNames(tx, visitId);
       const link = input.linkTo(`/candidatures/${slug}/dossier/visites/${visitId}`);
-      await tellTeam(tx, at, file, visitMail('cancelled', visit.plan.startsAt, file.title, link));
+      await tellTeam(tx, at, file, {
+        ...visitMail('cancelled', visit.plan.startsAt, file.title, link),
+        about: aboutLatest(`label/visit/${visitId}`),
+      });
       return ok(null);
     },
   });

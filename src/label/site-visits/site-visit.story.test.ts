@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { sampleFiles } from '#kit/files/sample-files.ts';
 import { rehearsalFile } from '../../../test/harness/filed-candidature.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
+import { deliveredMail } from '../../../test/harness/sent-mail.ts';
 import { planVisit, sendPhoto, siteVisits, withVisit } from '../../../test/harness/site-visit-steps.ts';
 import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { story } from '../../../test/harness/world.ts';
@@ -129,6 +130,8 @@ story(
       (await eve.post(`${page.path}/annulation`, { once: 'twice-cancelled' })).text,
       /visite est terminée/,
     );
+    const aboutVisit = (await deliveredMail(world)).filter((one) => one.text.includes(`/visites/${id}`));
+    assert.deepEqual([...new Set(aboutVisit.map((one) => /annulée/.test(one.text)))], [true]);
   },
 );
 

@@ -29,7 +29,7 @@ import {
   type CallWithQuestions,
   type PlaceCall,
 } from '../calls/call.rules.ts';
-import { mailApplicants, wordedAbout } from '../calls/mail.actions.ts';
+import { aboutDecision, mailApplicants, wordedAbout } from '../calls/mail.actions.ts';
 import { findApplication, lockCall } from '../calls/queries.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
 import { type AddActor, withAddedActors } from '../winners/actions.ts';
@@ -140,8 +140,14 @@ export function reopenApplication(hand: ActionContext, seen: Held, key: string, 
       changed_at: hand.ctx.now(),
     });
     await assignToJury(tx, hand, call);
-    await mailApplicants(tx, hand, call, [application], ({ name }, lang) =>
-      wordedAbout(applicationMails.reopened, { text: name }, lang),
+    await mailApplicants(
+      tx,
+      hand,
+      call,
+      [application],
+      ({ name }, lang) => wordedAbout(applicationMails.reopened, { text: name }, lang),
+      undefined,
+      aboutDecision,
     );
     return ok([
       applicationEvent(application, 'reopened'),

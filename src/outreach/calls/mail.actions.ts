@@ -5,7 +5,8 @@ import { translatedMail } from '#kit/base/mail-text.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { worded } from '#kit/http/objection.ts';
-import { addMessages } from '#people/writes.ts';
+import { aboutLatest } from '#people/public.ts';
+import { addMessages, type Message } from '#people/writes.ts';
 import { missionPath } from '../core/access.rules.ts';
 import { tripLine } from '../core/trip.messages.ts';
 import { newsWords } from '../missions/news.messages.ts';
@@ -35,6 +36,7 @@ export async function mailApplicants<Row extends Application>(
   applications: readonly Row[],
   text: (application: Row, lang: Lang) => string,
   subject?: Said,
+  topicsOf?: (application: Row) => Pick<Message, 'about' | 'announces'>,
 ): Promise<void> {
   if (publicUrl === null || applications.length === 0) return;
   const addressesOf = await addressesOfApplicants({ db: readOnly(tx), now: ctx.now }, applications);
@@ -47,7 +49,18 @@ export async function mailApplicants<Row extends Application>(
         : callMailSubject('application', call.title)[lang],
       body: `${text(one, lang)}\n${publicUrl}${addressIn(lang, path)}${trip ? `\n\n${tripText(trip, publicUrl, lang)}` : ''}`,
     }));
-    return addressesOf(one).map((recipient) => ({ recipient, ...mail, from: officeOf(call), at: ctx.now() }));
+    return addressesOf(one).map((recipient) => ({
+      recipient,
+      ...mail,
+      ...topicsOf?.(one),
+      from: officeOf(call),
+      at: ctx.now(),
+    }));
   });
   await addMessages(tx, messages);
+}
+
+/** For a decision or its undoing: of those that wait for one application, only the last leaves. */
+export function aboutDecision({ id }: Pick<Application, 'id'>): Pick<Message, 'about'> {
+  return { about: aboutLatest(`outreach/decision/${id}`) };
 }

@@ -24,6 +24,7 @@ import {
   signUpFor,
   siretOf,
 } from '../../../test/harness/place-steps.ts';
+import { correctedAfter, deliveredMail } from '../../../test/harness/sent-mail.ts';
 import { leadOfNewTerritory } from '../../../test/harness/site-steps.ts';
 import { lastEntry, outbox, storedMail, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
@@ -327,6 +328,8 @@ onPeople(
         kind: 'startup',
         siren: sirenOf(number),
       });
+    const contact = 'contact@societe-3.invalid';
+    await saveForm(team, '/acteurs/societe-03-fictive/contacts/nouveau', { email: contact });
     const call = await openPlaceCall(office, '/places', { prize: 'cohort', places: '2' });
     const [one, two, three] = [
       await applyFor(world, call, 1),
@@ -398,7 +401,15 @@ onPeople(
     const subject = filled(decisionSubject, { text: 'Cap sur Lisbonne' }).fr;
     assert.equal((await outbox(world, { to: emailOf(3), subject })).length, 2);
 
-    await press(office, `${call}/dossiers/${three.id}`, w.reopen);
+    const reopen = () => press(office, `${call}/dossiers/${three.id}`, w.reopen);
+    assert.deepEqual(await correctedAfter(world, reopen), [contact]);
+    await decide(office, call, { [three.id]: 'refused' });
+    world.at(new Date(world.ctx.now().getTime() + 1000).toISOString());
+    await reopen();
+    assert.deepEqual(
+      (await deliveredMail(world)).map((one) => one.subject === subject),
+      [false],
+    );
     await decide(office, call, { [three.id]: 'chosen' });
     assert.deepEqual(await revoked(), { '01.0': true, '02.0': false, '03.2': true, '03.4': false });
     await press(office, call, winnerWords.unpublish);

@@ -18,7 +18,7 @@ import { callEvent, changeCall, type Done } from '../calls/actions.ts';
 import { addressesOfApplicants } from '../calls/addresses.queries.ts';
 import { type Application, inState, isUndecided, sirenOf } from '../calls/application.rules.ts';
 import { hasPublicWinners, manages, type PlaceCall } from '../calls/call.rules.ts';
-import { mailApplicants } from '../calls/mail.actions.ts';
+import { aboutDecision, mailApplicants } from '../calls/mail.actions.ts';
 import { concernedApplications, filedApplications, findCall, lockCall } from '../calls/queries.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
 import { decisionSubject, shortlistSubject, winnerMails } from './messages.ts';
@@ -73,7 +73,7 @@ export async function decideApplications(
         where a.id = given.id`.execute(tx);
       for (const [id, actorId] of added.value)
         await updateRow(tx, 'outreach.application', id, { actor_id: actorId });
-      await mailApplicants(tx, hand, call, decided, text, decisionSubject);
+      await mailApplicants(tx, hand, call, decided, text, decisionSubject, aboutDecision);
       return ok([callEvent(call, 'decided'), ...(await updateSeats(ctx, tx, call))]);
     },
   });
@@ -83,7 +83,7 @@ export async function mailShortlisted(
   tx: Tx,
   context: ActionContext,
   { slug }: JuryCall,
-  { applicationIds, says, text }: ShortlistMail,
+  { applicationIds, says, text, keyOf }: ShortlistMail,
 ): Promise<void> {
   const reader = { db: readOnly(tx) };
   const call = found(await findCall(reader, slug));
@@ -96,6 +96,7 @@ export async function mailShortlisted(
     shortlisted,
     (_, lang) => worded(says, { text }, lang),
     shortlistSubject,
+    ({ id }) => ({ announces: [keyOf(id)] }),
   );
 }
 

@@ -37,9 +37,11 @@ onPeople(
         .filter((one) => one['failure'] !== 'outdated')
         .map((one) => [one['subject'], one['state']])
         .sort(),
-      // The first announces that the event is gone, and the second is about no record.
+      // A cancellation announces that the event is gone. The others are about no record.
       [
+        ['announcement', 'sent'],
         ['event.cancellation', 'sent'],
+        ['latest', 'sent'],
         ['signInRequest', 'sent'],
       ],
     );

@@ -5,7 +5,7 @@ import {
   cohortMessage,
   picturePath,
 } from '#champions/public.ts';
-import { storeCohortMessage } from '#champions/writes.ts';
+import { placeKey, storeCohortMessage } from '#champions/writes.ts';
 import { type Repeated, runAction } from '#journal/action.ts';
 import { addressIn, inLang, type Said } from '#kit/base/i18n.ts';
 import { exampleId } from '#kit/base/ids.ts';
@@ -84,6 +84,7 @@ async function mailChampion(
       ...mail,
       recipient,
       companyId: company.id,
+      announces: [placeKey(cohort, actorId)],
       from,
       at: now,
     })),

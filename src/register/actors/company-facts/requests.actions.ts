@@ -17,7 +17,7 @@ import { holdValues } from '../actors/values.queries.ts';
 import { figurePermissions } from '../core/permissions.ts';
 import { allReports, type FactReport, type FactType, factTypes } from '../figures/data/fact.rules.ts';
 import { storeSource } from '../sources/actions.ts';
-import { eraseContacts } from '../updates/claims.actions.ts';
+import { answerKey, eraseContacts } from '../updates/claims.actions.ts';
 import { claimMailWords } from '../updates/claims.messages.ts';
 import { findClaim } from '../updates/corrections.queries.ts';
 import { declarationSource, reasonMax } from '../updates/corrections.rules.ts';
@@ -194,7 +194,7 @@ async function mailAnswer(tx: Tx, request: FactRequest, given: GivenAnswer, at: 
   const body = [w.hello, w.answerIntro(name), line, linkIn(lang, given.profileUrl)].join('\n\n');
   const messageId = await addMessage(
     tx,
-    { recipient: email, subject: w.answerSubject(name), body, lang },
+    { recipient: email, subject: w.answerSubject(name), body, lang, announces: [answerKey(request.id)] },
     at,
   );
   await sql`insert into register.claim_message (message_id, claim_id)

@@ -11,6 +11,7 @@ import { addMessage } from '#people/writes.ts';
 import { livingPermissions } from '../core/permissions.ts';
 import { claimantWords } from './claimants.messages.ts';
 import { findClaimant } from './claimants.queries.ts';
+import { answerKey } from './claims.actions.ts';
 
 interface ClaimantAnswer {
   readonly id: string;
@@ -39,7 +40,7 @@ export async function answerClaimant(
       const body = confirmed ? w.mailConfirmed(name) : w.mailRefused(name);
       const messageId = await addMessage(
         tx,
-        { recipient: email, subject: w.mailSubject(name), body, lang },
+        { recipient: email, subject: w.mailSubject(name), body, lang, announces: [answerKey(id)] },
         at,
       );
       await sql`insert into register.claim_message (message_id, claim_id) values (${messageId}, ${id})`.execute(

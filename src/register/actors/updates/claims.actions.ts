@@ -15,6 +15,7 @@ import {
   countMailboxRequest,
   forgetRecipients,
   newLink,
+  retractMessages,
   storeLinks,
 } from '#people/writes.ts';
 import { legalStandings } from '#sirene/public.ts';
@@ -37,6 +38,7 @@ import { findClaim } from './corrections.queries.ts';
 import { type AskedChange, type CorrectionFault, reasonMax } from './corrections.rules.ts';
 import { storeCorrection } from './corrections.writes.ts';
 import { answerText, type PageAnswers, readPageEdit } from './page-answers.rules.ts';
+import { decisionUndone } from './undone.messages.ts';
 
 /**
  * Contacts that served or never will: the link expired and nothing came, or the correction is answered. The only personal data of
@@ -58,6 +60,22 @@ export async function somethingToErase(db: ReadDb, at: Date): Promise<boolean> {
   const { rows } = await sql<{ some: boolean }>`
     select exists (${over(at)}) or exists (${messages}) as some`.execute(db);
   return rows[0]?.some === true;
+}
+
+/** What the mail that answers a claim, or one of its requests, announces. */
+export function answerKey(id: string): string {
+  return `register/answer/${id}`;
+}
+
+/** The correction's address is forgotten as the answer's is. Once that one is, nobody can be told. */
+export async function retractAnswer(
+  tx: Tx,
+  { id, claimId }: { readonly id: string; readonly claimId: string },
+  at: Date,
+): Promise<void> {
+  const messageIds = await retractMessages(tx, [answerKey(id)], decisionUndone, at);
+  await sql`insert into register.claim_message (message_id, claim_id)
+    select unnest(${messageIds}::uuid[]), ${claimId}::uuid`.execute(tx);
 }
 
 /** Erases those contacts, and takes their address off the messages that left. */

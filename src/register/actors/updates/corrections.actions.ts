@@ -25,7 +25,7 @@ import { isDenial } from '../model/actor-fields.rules.ts';
 import { fieldText } from '../model/subdomain.rules.ts';
 import type { LivingTables } from '../model/tables.ts';
 import { publishingWords } from '../publishing/messages.ts';
-import { eraseContacts } from './claims.actions.ts';
+import { answerKey, eraseContacts } from './claims.actions.ts';
 import { claimMailWords, correctedFieldNames } from './claims.messages.ts';
 import {
   type Answerable,
@@ -202,6 +202,7 @@ async function tell(
     {
       recipient: asked.email,
       subject: w.answerSubject(asked.name),
+      announces: [answerKey(asked.id)],
       body: [
         w.hello,
         w.answerIntro(asked.name),

@@ -29,6 +29,7 @@ import { markUndone, storeOwnChange } from '#register/actors/fields/history.acti
 import { endAddresses } from '../contacts/access.writes.ts';
 import { type MemberValues, memberFields } from './fields.rules.ts';
 import { memberWords } from './messages.ts';
+import { noteMailedReceipts } from './outdated-receipts.actions.ts';
 import { paymentKeys, paymentNews, paymentOf } from './payment.rules.ts';
 import { type Account, type Standing, withStanding } from './payments/balance.rules.ts';
 import { isPartTooLarge, type Statement, withStatement } from './payments/changes.rules.ts';
@@ -205,6 +206,7 @@ export function saveMembership(
         await sql`update register.membership set announced = 'member' where id = ${savedId} and announced = 'paid'`.execute(
           tx,
         );
+      if (notify && before) await noteMailedReceipts(tx, ctx, [savedId]);
       await recordAddresses(tx, [{ id: savedId, before }], { at: ctx.now(), data: ctx.data });
       if (before?.actorId && before.email !== values.email)
         await endAddresses(tx, [{ actorId: before.actorId, email: before.email }], {
@@ -386,6 +388,7 @@ export async function revertMemberships(
     tx,
     after.filter((row) => reverted.has(row.id)),
   );
+  await noteMailedReceipts(tx, ctx, [...reverted]);
   const index = new MemberIndex(after);
   const isTwice = after.some(
     (row) =>

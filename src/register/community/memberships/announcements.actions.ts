@@ -11,16 +11,16 @@ import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { findScope } from '#people/public.ts';
-import { addMessages } from '#people/writes.ts';
+import { addMessages, retractMessages } from '#people/writes.ts';
 import { registerPermissions } from '#register/actors/core/permissions.ts';
 import { companiesById } from '../companies/company.queries.ts';
 import type { ListedCompany } from '../companies/company.rules.ts';
 import { companyAddressees } from '../companies/people.queries.ts';
 import { readCompanySettings } from '../companies/settings.queries.ts';
 import { lockMemberships } from './actions.ts';
-import { isUntold } from './announcements.queries.ts';
-import { aboutDues } from './mail-topics.queries.ts';
-import { cancellationMail, memberMail } from './member-mail.rules.ts';
+import { deletedSinceMailed, isUntold } from './announcements.queries.ts';
+import { aboutDues, membershipKey } from './mail-topics.queries.ts';
+import { cancellationMail, deletionNotice, memberMail } from './member-mail.rules.ts';
 import { paymentLines } from './payments/lines.rules.ts';
 import { receiptDocument } from './payments/receipt-document.rules.ts';
 import { findMembership } from './queries.ts';
@@ -100,6 +100,7 @@ export async function mailMember(
       keepsText: true,
       from: { role: 'territory_lead', organisationId: territory.id } as const,
       about: aboutDues(membership),
+      announces: [membershipKey(membership.id)],
       attachment: attachment ?? undefined,
       at,
     })),
@@ -151,8 +152,27 @@ async function announceIn(tx: Tx, ctx: Ctx, publicUrl: string): Promise<number> 
   return rows.length;
 }
 
+/** One that an undo brings back is announced again. */
+async function retractDeleted(ctx: Ctx): Promise<void> {
+  if ((await deletedSinceMailed(ctx)).length === 0) return;
+  await runAction<number, never>(ctx, {
+    allowed: those(registerPermissions, 'actor.edit'),
+    once: null,
+    events: (count) => ({ event: 'memberships.announced', subject: 'register/memberships', data: { count } }),
+    work: async (tx) => {
+      const ids = await deletedSinceMailed({ db: tx });
+      await retractMessages(tx, ids.map(membershipKey), deletionNotice, ctx.now());
+      await sql`update register.membership set announced = 'nothing' where id = any(${ids}::uuid[])`.execute(
+        tx,
+      );
+      return ok(ids.length);
+    },
+  });
+}
+
 /** The job. A membership is written from a form, a cell, a selection or the API, and each is announced here, once. */
 export async function announceMemberships(job: Ctx, publicUrl: string): Promise<void> {
+  await retractDeleted({ ...job, author: { kind: 'system', id: 'memberships', mandateId: null } });
   const { rows } = await sql<{ id: string }>`
     select distinct territory_id as id from register.membership where ${isUntold}`.execute(job.db);
   for (const { id } of rows) {

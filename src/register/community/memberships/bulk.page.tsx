@@ -8,6 +8,7 @@ import { formChanges } from '#kit/fields/record-form.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
+import { toThoseTold } from '#kit/forms/mailed.ts';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import type { Form } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -159,12 +160,11 @@ export function bulkForm<Row extends Membership>(
     },
     mails: ({ ctx }, { rows }) => {
       if (action === 'markPaid') return toPayers(ctx, rows);
-      return action === 'renew'
-        ? toMembers(
-            ctx,
-            rows.map((row) => row.actorId),
-          )
-        : null;
+      if (action === 'delete') return toThoseTold;
+      return toMembers(
+        ctx,
+        rows.map((row) => row.actorId),
+      );
     },
     act: async (visit, { rows, rates, closed, seen }, { form, once }) => {
       const { ctx } = visit;

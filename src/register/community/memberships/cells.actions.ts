@@ -11,6 +11,7 @@ import { type FieldEdit, storedActors } from '#register/actors/fields/queries.ts
 import { keepImportedTerms, lockMemberships, storeMemberships } from './actions.ts';
 import { isDuesKey, membershipCells, membershipKeys, membershipKeyYear } from './cells.rules.ts';
 import { memberRefusals } from './messages.ts';
+import { noteMailedReceipts } from './outdated-receipts.actions.ts';
 import { countedPayments, withStanding } from './payments/balance.rules.ts';
 import {
   isPartTooLarge,
@@ -188,5 +189,11 @@ export async function writeMembershipCells(
     isAnnounced: writer.isSilent ?? false,
     keepsPayment: true,
   });
+  if (!writer.isSilent)
+    await noteMailedReceipts(
+      tx,
+      writer,
+      rows.map((row) => row.id),
+    );
   return changed;
 }

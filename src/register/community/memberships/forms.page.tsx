@@ -12,7 +12,7 @@ import { saveMembership, setPublicYear } from './actions.ts';
 import { issueReceiptAsTeam } from './announcements.actions.ts';
 import { formFieldsOf } from './fields.rules.ts';
 import { askedYear, memberName, yearPath } from './list.page.tsx';
-import { mailedByMembership } from './mailed.component.ts';
+import { mailedByMembership, mailedByPayment } from './mailed.component.ts';
 import { memberRefusals, memberWords } from './messages.ts';
 import { standingText } from './offer.rules.ts';
 import { hasAmountDue } from './payment-request.rules.ts';
@@ -161,7 +161,7 @@ export const membershipForm: ActScreens = fieldScreens({
       ),
     };
   },
-  mails: ({ ctx }, { row }) => mailedByMembership(ctx, row),
+  mails: ({ ctx }, { row }) => (row ? mailedByPayment(ctx, row, true) : mailedByMembership(ctx, null)),
   act: ({ ctx }, { row }, { values: changes, once }) =>
     saveMembership(ctx, { id: row?.id ?? null }, changes, once),
   refusals,

@@ -43,3 +43,8 @@ function stated(row: Membership): string {
 export function aboutDues(row: Membership): MailAbout {
   return mailAbout(duesTopic, row.id, stated(row));
 }
+
+/** What mail about a membership announces. */
+export function membershipKey(id: string): string {
+  return `register/membership/${id}`;
+}

@@ -1,5 +1,5 @@
 import { de } from '#kit/base/grammar.ts';
-import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
+import { addressIn, inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { type TranslatedMail, translatedMail } from '#kit/base/mail-text.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { companyPath, type ListedCompany } from '../companies/company.rules.ts';
@@ -151,3 +151,8 @@ export function cancellationMail(company: ListedCompany, year: number, name: str
     };
   });
 }
+
+export const deletionNotice: Said = {
+  fr: 'Cette adhésion est annulée : aucune cotisation n’est à régler pour elle. Si vous avez déjà payé, répondez à ce message.',
+  en: 'This membership has been cancelled, and no dues are owed for it. If you have already paid, reply to this message.',
+};

@@ -29,8 +29,10 @@ export interface Decided<Receipt> {
   readonly receipt: Receipt;
   /** The change that holds the values corrected by the team. */
   readonly amendmentId?: string | null;
-  /** The accepted values in whose place the organisation's page still shows another source's. */
+  /** The accepted values in whose place the organisation's page still shows another source's, or the companies that a request did not reach. */
   readonly notShown?: readonly Said[];
+  /** What was decided, if it is only a part of the item. */
+  readonly name?: string;
   /** The ids of the items that still wait. */
   readonly leftIds?: readonly string[];
 }
@@ -86,10 +88,10 @@ export function recordDecision(
     if (await decisionOn(writer, keysOf(items), seenRank)) return refuse('NO_LONGER_WAITING');
     const done = await decide(ctx);
     if (!done.ok) return done;
-    const { receipt, amendmentId = null, notShown = [], leftIds } = done.value;
+    const { receipt, amendmentId = null, notShown = [], name, leftIds } = done.value;
     const left = new Set(leftIds);
     const covered = items.filter((one) => !left.has(one.id));
-    const names = [...new Set(covered.map((one) => one.name))].slice(0, namesMax);
+    const names = [...new Set(covered.map((one) => name ?? one.name))].slice(0, namesMax);
     await sql`insert into register.inbox_decision
         (id, territory_id, batch, origin, verdict, reason, keys, names, subject, receipt, amendment_id, at, mandate_id, kept)
       values (${newId(writer.at)}, ${territoryOf(writer)}, ${batch}, ${origin}, ${verdict}, ${reason}, ${keysOf(covered)}::text[],

@@ -10,6 +10,7 @@ import { findRequest } from '#register/actors/company-facts/requests.queries.ts'
 import type { Author } from '#register/actors/publishing/copies.actions.ts';
 import { restoreFigures } from '#register/actors/publishing/figures.actions.ts';
 import { storedFigures } from '#register/actors/publishing/queries.ts';
+import { retractAnswer } from '#register/actors/updates/claims.actions.ts';
 import { actingOf, editors, type Requester } from '#register/team-table/table/change.actions.ts';
 
 export interface AnsweredRequest extends AnswerEffect {
@@ -46,13 +47,14 @@ export async function reopenFactRequest(
 ): Promise<Result<{ readonly id: string; readonly isKept: boolean }, never>> {
   const { ctx } = requester;
   const author = { mandateId: actingOf(requester).id, at: ctx.now() };
-  const { actorId } = found(await findRequest(ctx, answered.id));
+  const { actorId, claimId } = found(await findRequest(ctx, answered.id));
   const id = newId(author.at);
   return runAction(ctx, {
     allowed: editors,
     once: null,
     events: { event: 'company_fact.requested', subject: `register/company-fact-request/${id}` },
     work: async (tx) => {
+      await retractAnswer(tx, { id: answered.id, claimId }, author.at);
       const { isKept, restoredId } = await revert(tx, actorId, answered, author);
       await sql`insert into register.company_fact_request (id, claim_id, actor_id, disputes, proposed, reason, at, reopens)
         select ${id}::uuid, claim_id, actor_id, coalesce(${restoredId}::uuid, disputes), proposed, reason, at, id

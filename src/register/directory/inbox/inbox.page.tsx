@@ -48,7 +48,7 @@ async function decisionNotice(visit: Visit, entries: readonly Entry[]): Promise<
     <Notice kind={warnings.length > 0 ? 'warning' : 'success'} role="status">
       <div class="row">
         <p>
-          {[said, ...warnings, hasMail && canMail && undone.length > 0 && w.mailStays]
+          {[said, ...warnings, hasMail && canMail && undone.length > 0 && w.mailCorrected]
             .filter(Boolean)
             .join(' ')}
           {open && (

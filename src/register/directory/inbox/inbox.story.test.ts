@@ -12,6 +12,7 @@ import { sendFacts } from '../../../../test/harness/fact-steps.ts';
 import { beginImport, confirmImport, judgeList } from '../../../../test/harness/import-steps.ts';
 import { decide, decideAll, itemKeys, openItem, undo } from '../../../../test/harness/inbox-steps.ts';
 import { runTask } from '../../../../test/harness/scheduler.ts';
+import { correctedAfter, deliveredMail } from '../../../../test/harness/sent-mail.ts';
 import { storedRow, storedRows } from '../../../../test/harness/stored.ts';
 import {
   answerSurvey,
@@ -63,6 +64,7 @@ onPeople(
 
     // A refusal is undone too. A wrong amendment changes nothing; a right one takes some values and corrects one.
     const reopened = await undo(editor, refused);
+    assert.ok((await deliveredMail(world)).every((one) => !one.text.includes('refusé')));
     const wrong = await decide(lead, reopened, 'amend', { commune: 'Nulle-Part-sur-Mer' });
     assert.deepEqual([wrong.status, await algolab()], [422, [null, null]]);
     const amended = await decide(lead, wrong, 'amend', { take: ['commune', 'summary_fr'], commune: 'Mèze' });
@@ -123,7 +125,7 @@ onPeople(
     await openLink(visitor, 'zenvia', 'ann@exemple.invalid');
     const confirmed = await decide(lead, await openItem(lead, 'personnes'), 'accept');
     assert.ok(!(await waiting()).includes('personnes'));
-    await undo(lead, confirmed);
+    assert.deepEqual(await correctedAfter(world, () => undo(lead, confirmed)), ['ann@exemple.invalid']);
     assert.ok((await waiting()).includes('personnes'));
 
     world.at(new Date(world.ctx.now().getTime() + 91 * 86_400_000).toISOString());

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Said } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
 import { ok, present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -51,11 +51,17 @@ function recipientText({ name, email }: Recipient): string {
   return name ? `${name} (${email})` : email;
 }
 
+/** Why this company cannot be asked, whatever its contacts. */
+function obstacleOf(row: WithSender): Said | null {
+  if (!row.isListed) return introductionWords.notListed;
+  if (row.refusesAll) return obstacleNames.refusesAll;
+  return row.isConfirmed && !isReachable(row) ? obstacleNames[row.isPublic ? 'closed' : 'teamOnly'] : null;
+}
+
 function recipientFact({ lang, href, site }: Visit, row: WithSender, recipients: Recipients): string | VNode {
   const w = inLang(introductionWords, lang);
-  if (!row.isListed) return w.notListed;
-  if (row.refusesAll) return obstacleNames.refusesAll[lang];
-  if (row.isConfirmed && !isReachable(row)) return obstacleNames[row.isPublic ? 'closed' : 'teamOnly'][lang];
+  const obstacle = obstacleOf(row);
+  if (obstacle) return obstacle[lang];
   // A team that writes itself chooses among all the contacts.
   const contacts = site.mail === 'none' ? (recipients.get(row.actorId) ?? []) : addresseesOf(row, recipients);
   if (contacts.length === 0)
@@ -141,7 +147,24 @@ async function decide(
     forwardSignature: await signatureOf(visit, { withAddress: false }),
     once,
   });
-  return done.ok ? ok({ receipt: done.value.id }) : done;
+  if (!done.ok) return done;
+  const isDecided = (row: WithSender): boolean => done.value.decidedIds.includes(row.id);
+  return ok({
+    receipt: done.value.id,
+    name: request.rows
+      .filter(isDecided)
+      .map((row) => row.company)
+      .join(', '),
+    notShown: chosen.value.rows
+      .filter((row) => !isDecided(row))
+      .map((row) => {
+        const reason = obstacleOf(row) ?? obstacleNames.noContact;
+        return {
+          fr: `${row.company} (${reason.fr.toLowerCase()})`,
+          en: `${row.company} (${reason.en.toLowerCase()})`,
+        };
+      }),
+  });
 }
 
 /** An item is a whole request. Accepting forwards it to the companies that can be reached, and the others keep waiting. */

@@ -127,9 +127,9 @@ export const inboxWords = {
     fr: 'Notez l’adresse du demandeur et prévenez-le vous-même.',
     en: 'Note the requester’s address and tell them yourself.',
   },
-  mailStays: {
-    fr: 'Les courriels déjà envoyés ne sont pas rappelés.',
-    en: 'Emails already sent are not recalled.',
+  mailCorrected: {
+    fr: 'Si un courriel était parti, un rectificatif le suit, sauf si l’adresse a été effacée.',
+    en: 'If an email had left, a correction follows it, unless the address has been erased.',
   },
   done: {
     fr: (verdict: string, what: string) => `${verdict} : ${what}.`,
@@ -148,6 +148,10 @@ export const inboxWords = {
       `Une autre source reste affichée pour : ${names}. Pour la remplacer, annulez, puis choisissez « Modifier ».`,
     en: (names: string) =>
       `Another source is still shown for: ${names}. To replace it, undo, then choose “Amend”.`,
+  },
+  notForwarded: {
+    fr: (names: string) => `Non transmis, et toujours à traiter : ${names}.`,
+    en: (names: string) => `Not forwarded, and still waiting: ${names}.`,
   },
   left: {
     fr: (count: number, names: string) =>

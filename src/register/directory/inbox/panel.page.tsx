@@ -119,13 +119,19 @@ export async function entryPanel(visit: Visit, list: InboxList<Entry>, key: stri
   };
 }
 
+function sentenceOf({ undoneAt, origin }: Decision): 'kept' | 'notForwarded' | 'notShown' {
+  if (undoneAt) return 'kept';
+  return origin === 'mises-en-relation' ? 'notForwarded' : 'notShown';
+}
+
 export function keptText(decisions: readonly Decision[], lang: Lang): string {
-  const kept = decisions.flatMap((one) => one.kept.map((place) => place[lang]));
-  return kept.length === 0
-    ? ''
-    : inboxWords[decisions[0]?.undoneAt ? 'kept' : 'notShown'][lang](
-        kept.slice(0, 20).join(', ') + (kept.length > 20 ? '…' : ''),
-      );
+  return [...Map.groupBy(decisions, sentenceOf)]
+    .flatMap(([sentence, own]) => {
+      const kept = own.flatMap((one) => one.kept.map((place) => place[lang]));
+      const names = kept.slice(0, 20).join(', ') + (kept.length > 20 ? '…' : '');
+      return kept.length === 0 ? [] : inboxWords[sentence][lang](names);
+    })
+    .join(' ');
 }
 
 export async function decisionPanel(

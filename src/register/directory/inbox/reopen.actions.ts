@@ -11,6 +11,7 @@ import { claimLinkKind } from '#register/actors/core/link-kinds.rules.ts';
 import { insertLogo } from '#register/actors/logos/actions.ts';
 import { actorLogos, type LogoProposal } from '#register/actors/logos/queries.ts';
 import type { StoredLogo } from '#register/actors/logos/rules.ts';
+import { retractAnswer } from '#register/actors/updates/claims.actions.ts';
 import type { CorrectionFound } from '#register/actors/updates/corrections.queries.ts';
 import { editors } from '#register/team-table/table/change.actions.ts';
 
@@ -36,6 +37,7 @@ export function reopenCorrection(ctx: Ctx, asked: CorrectionFound): Promise<Resu
       data: { correction: asked.id },
     },
     work: async (tx) => {
+      await retractAnswer(tx, asked, ctx.now());
       const claimId = await copyClaim(tx, asked.claimId, ctx.now());
       await sql`insert into register.correction (id, claim_id, actor_id, kind, reason, at)
         select ${id}, ${claimId}, actor_id, kind, reason, at from register.correction where id = ${asked.id}`.execute(
@@ -90,6 +92,7 @@ export function reopenClaimant(ctx: Ctx, claimId: string): Promise<Result<null, 
     once: null,
     events: { event: 'claimant.checked', subject: `register/claim/${claimId}` },
     work: async (tx) => {
+      await retractAnswer(tx, { id: claimId, claimId }, ctx.now());
       await sql`insert into register.claim_confirmation (claim_id, confirmed, at) values (${claimId}, null, ${ctx.now()})`.execute(
         tx,
       );

@@ -7,10 +7,10 @@ import { translatedMail } from '#kit/base/mail-text.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { mailAbout } from '#kit/context/mail-topic.ts';
-import { addMessages, type Message } from '#people/writes.ts';
+import { addMessages, type Message, retractMessages } from '#people/writes.ts';
 import { editors } from '#register/team-table/table/change.actions.ts';
 import { replyWords } from '../submissions/messages.ts';
-import { eraseMails, type LinkMail, requestMails, sendMails, toVisitor } from './mail.actions.ts';
+import { type LinkMail, requestMails, retractRequests, sendMails, toVisitor } from './mail.actions.ts';
 import { decisionMail, forwardedMail, mailWords, nameForVisitor } from './mail.messages.ts';
 import {
   addresseesOf,
@@ -20,7 +20,7 @@ import {
   type Recipient,
   recipientsOf,
 } from './queries.ts';
-import { hasSender, type MailSite, type WithSender } from './rules.ts';
+import { hasSender, introductionKeys, type MailSite, type WithSender } from './rules.ts';
 import { unansweredTopic } from './unanswered.queries.ts';
 
 interface Decision {
@@ -60,11 +60,13 @@ function directMails(row: WithSender, addressees: Addressees, decision: Decision
       replyTo: email,
       confidential: true,
       about,
+      announces: introductionKeys([row.id], 'company'),
     }),
   );
   if (note === null) return mails;
   const body = signed(signature[lang], replyWords.hello[lang], w[state], note);
-  return [...mails, { recipient: email, subject: w.subject(nameForVisitor(row, lang)), body }];
+  const announces = introductionKeys([row.id], 'visitor');
+  return [...mails, { recipient: email, subject: w.subject(nameForVisitor(row, lang)), body, announces }];
 }
 
 /** For confirmed requests: each company is asked, and each visitor gets one notice. */
@@ -74,7 +76,15 @@ function linkMails(
   { state, note }: Decision,
 ): LinkMail[] {
   const notices = [...Map.groupBy(rows, (row) => row.requestId).values()].flatMap((own) =>
-    own[0] && note !== null ? toVisitor(own[0], decisionMail(own, state === 'forwarded', note), own) : [],
+    own[0] && note !== null
+      ? {
+          ...toVisitor(own[0], decisionMail(own, state === 'forwarded', note), own),
+          announces: introductionKeys(
+            own.map((row) => row.id),
+            'visitor',
+          ),
+        }
+      : [],
   );
   return [...rows.flatMap((row) => requestMails(row, addressees(row))), ...notices];
 }
@@ -83,7 +93,7 @@ type Refusal = 'NOTHING_TO_DECIDE' | 'NO_RECIPIENT';
 
 interface Decided {
   readonly id: string;
-  readonly hasSkipped: boolean;
+  readonly decidedIds: readonly string[];
 }
 
 /** A request that has nobody to be forwarded to stays in the queue. */
@@ -117,7 +127,7 @@ export function decideIntroductions(
       );
       const confirmed = decided.filter((one) => one.isConfirmed);
       await sendMails(tx, ctx, site, linkMails(confirmed, addressees, decision));
-      return ok({ id, hasSkipped: decided.length < waiting.length });
+      return ok({ id, decidedIds: decided.map((one) => one.id) });
     },
   });
 }
@@ -140,7 +150,8 @@ export function reopenIntroductions(ctx: Ctx, decision: string): Promise<Result<
       await sql`update register.introduction set state = 'waiting', decided_at = null, decision = null,
           reminded_at = null, closed_at = null
         where id = any(${ids}::uuid[])`.execute(tx);
-      await eraseMails(tx, sql`side = 'company' and introduction_id = any(${ids}::uuid[])`, ctx.now());
+      await retractMessages(tx, introductionKeys(ids, 'visitor'), mailWords.reopened, ctx.now());
+      await retractRequests(tx, ids, ctx.now());
       return ok(answered);
     },
   });

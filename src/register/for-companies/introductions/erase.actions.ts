@@ -7,14 +7,14 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Gate } from '#kit/http/route.ts';
 import { contactRetentionYears, introductionRetention, undoDays } from '#people/public.ts';
-import { revokeLinksWhere } from '#people/writes.ts';
+import { announcing, eraseMessages, revokeLinksWhere } from '#people/writes.ts';
 import { introductionLinkKind } from '#register/actors/core/link-kinds.rules.ts';
 import { owned } from '#register/actors/core/territory.queries.ts';
 import { deleteSearchesOf, followSubject } from '#register/community/following/actions.ts';
 import { editors } from '#register/team-table/table/change.actions.ts';
 import { eraseMails } from './mail.actions.ts';
 import { lockIntroductions } from './queries.ts';
-import type { WithSender } from './rules.ts';
+import { introductionKeys, type WithSender } from './rules.ts';
 
 /** Answers the ids. A company's link stays, to say that the request is closed. */
 async function eraseWhere(tx: Tx, which: RawBuilder<unknown>, at: Date): Promise<string[]> {
@@ -24,6 +24,7 @@ async function eraseWhere(tx: Tx, which: RawBuilder<unknown>, at: Date): Promise
   const ids = rows.map((row) => row.id);
   const theirs = sql`introduction_id = any(${ids}::uuid[])`;
   await eraseMails(tx, theirs, at);
+  await eraseMessages(tx, announcing(introductionKeys(ids, 'visitor'), 'retracted'), at);
   await revokeLinksWhere(tx, introductionLinkKind, sql`${theirs} and side = 'visitor'`, at);
   return ids;
 }

@@ -10,15 +10,36 @@ import { scopedPath } from '#kit/context/scope.ts';
 import type { TradeShow } from '#kit/context/trade-show.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { addressesOfHolders, isDemoAddress, savedLetterhead } from '#people/public.ts';
-import { addMessages, eraseMessages, type Message, newLink, storeLinks } from '#people/writes.ts';
+import {
+  addMessages,
+  eraseMessages,
+  type Message,
+  newLink,
+  retractMessages,
+  storeLinks,
+} from '#people/writes.ts';
 import { introductionLinkKind } from '#register/actors/core/link-kinds.rules.ts';
-import { requestMail, type WriteMail, waitingElsewhereMail, waitingMail, withShow } from './mail.messages.ts';
+import {
+  mailWords,
+  requestMail,
+  type WriteMail,
+  waitingElsewhereMail,
+  waitingMail,
+  withShow,
+} from './mail.messages.ts';
 import type { Recipient } from './queries.ts';
-import { type MailSite, queuePath, requestPath, type Side, type WithSender } from './rules.ts';
+import {
+  introductionKeys,
+  type MailSite,
+  queuePath,
+  requestPath,
+  type Side,
+  type WithSender,
+} from './rules.ts';
 import { readShows } from './shows.queries.ts';
 import { unansweredTopic } from './unanswered.queries.ts';
 
-export interface LinkMail extends Pick<Message, 'replyTo' | 'usefulUntil' | 'about'> {
+export interface LinkMail extends Pick<Message, 'replyTo' | 'usefulUntil' | 'about' | 'announces'> {
   readonly row: WithSender;
   /** Each company that it is about, if there are others than that of `row`. */
   readonly rows?: readonly WithSender[];
@@ -40,6 +61,7 @@ export function requestMails(row: WithSender, addressees: readonly Recipient[]):
     recipient: email,
     write: requestMail(row),
     about,
+    announces: introductionKeys([row.id], 'company'),
   }));
 }
 
@@ -151,4 +173,10 @@ export async function alertMissionTeam(
 /** Erases the mail that holds the links which meet this condition. What has not left never will. */
 export async function eraseMails(tx: Tx, links: RawBuilder<unknown>, at: Date): Promise<void> {
   await eraseMessages(tx, sql`id in (select message_id from register.introduction_link where ${links})`, at);
+}
+
+/** Tells the companies that got these requests that they are withdrawn, then erases the mail that quotes them. */
+export async function retractRequests(tx: Tx, ids: readonly string[], at: Date): Promise<void> {
+  await retractMessages(tx, introductionKeys(ids, 'company'), mailWords.withdrawn, at);
+  await eraseMails(tx, sql`side = 'company' and introduction_id = any(${ids}::uuid[])`, at);
 }

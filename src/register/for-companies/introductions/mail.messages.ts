@@ -17,6 +17,14 @@ export const mailWords = {
     en: 'The team forwarded your request. The organisation will write to you directly if it is interested.',
   },
   declined: { fr: 'L’équipe n’a pas transmis votre demande.', en: 'The team did not forward your request.' },
+  reopened: {
+    fr: 'L’équipe a annulé sa décision, et votre demande est de nouveau à l’étude. Les réponses déjà reçues restent valables.',
+    en: 'The team has undone its decision, and is considering your request again. Any answer that you already have still stands.',
+  },
+  withdrawn: {
+    fr: 'Cette demande est retirée. Vous n’avez pas à y répondre.',
+    en: 'This request has been withdrawn. You do not need to answer it.',
+  },
   unlisted: {
     fr: 'une organisation qui n’est plus dans l’annuaire',
     en: 'an organisation that is no longer in the directory',

@@ -15,8 +15,8 @@ import { type DailyLimit, dailyLimit } from '../submissions/daily-limit.queries.
 import {
   alertMissionTeam,
   alertTeam,
-  eraseMails,
   requestMails,
+  retractRequests,
   sendMails,
   toVisitor,
 } from './mail.actions.ts';
@@ -236,7 +236,7 @@ export function withdrawRequest(ctx: Ctx, requestId: string, id: string | null):
     await sql`update register.introduction set state = 'withdrawn' where id = any(${ids}::uuid[])`.execute(
       tx,
     );
-    await eraseMails(tx, sql`side = 'company' and introduction_id = any(${ids}::uuid[])`, ctx.now());
+    await retractRequests(tx, ids, ctx.now());
     return ok(null);
   });
 }

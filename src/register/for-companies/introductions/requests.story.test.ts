@@ -27,6 +27,7 @@ import { sqlOn } from '../../../../test/harness/other-file.ts';
 import { announceMission } from '../../../../test/harness/place-steps.ts';
 import { draftReport, reportCard } from '../../../../test/harness/report-steps.ts';
 import { runTask } from '../../../../test/harness/scheduler.ts';
+import { correctedAfter } from '../../../../test/harness/sent-mail.ts';
 import { lastEntry, outbox, storedMail, storedRow, storedRows } from '../../../../test/harness/stored.ts';
 import { tablesWith } from '../../../../test/harness/tables-with.ts';
 import { territoryLead } from '../../../../test/harness/territories.ts';
@@ -361,4 +362,20 @@ onPeople('after an upgrade, an unanswered request is closed without any mail', a
   await askAndConfirm(world, ['algolab']);
   assert.deepEqual(await followUpOn(world, '2027-01-05'), []);
   assert.deepEqual(await stages(world), ['algolab closed']);
+});
+
+onPeople('the inbox says which request left, and both sides are told when it is undone', async (world) => {
+  const lead = await directory(world);
+  const { path } = await askAndConfirm(world, ['algolab', 'cryos']);
+  const forward = async () => decide(lead, await openItem(lead, 'mises-en-relation'), 'accept');
+  const done = await forward();
+  assert.match(
+    done.notice('warning').content,
+    /Accepté\s: Algolab\. Non transmis.*Cryos \(sans contact avec une adresse\)/,
+  );
+  assert.deepEqual(await correctedAfter(world, () => undo(lead, done)), [investor.email, zoe]);
+  await forward();
+  assert.deepEqual(await correctedAfter(world, () => press(world, path, requestWords.withdrawAll)), [zoe]);
+  await press(world, path, requestWords.eraseNow);
+  assert.deepEqual(await tablesWith(world, investor.email), []);
 });

@@ -141,3 +141,8 @@ export interface MailSite {
   /** With `none`, nothing is queued: the team writes itself, and a server added later must not repeat it. */
   readonly mail: 'smtp' | 'outbox' | 'none';
 }
+
+/** What the mail of a request, or of the team's decision on it, announces to one side. */
+export function introductionKeys(ids: readonly string[], side: Side): string[] {
+  return ids.map((id) => `register/introduction/${id}/${side}`);
+}

@@ -5,6 +5,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
 import { byField, type DeclaredForm } from '#kit/forms/declare-form.tsx';
+import { toThoseTold } from '#kit/forms/mailed.ts';
 import { everybody } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -81,6 +82,7 @@ const withdrawForm: DeclaredForm<VisitorPage> = fieldForm({
     hidden: { act: 'withdraw', introduction: id },
     button: { label: requestWords[id ? 'withdraw' : 'withdrawAll'][lang], kind: id ? 'quiet' : 'secondary' },
   }),
+  mails: toThoseTold,
   act: (_, { ctx, first, id }) => withdrawRequest(ctx, first.requestId, id || null),
 });
 

@@ -1,10 +1,12 @@
 // The journal is public: its entries name no member.
+
 import { type Repeated, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { hidden } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
+import { withdrawAnnouncements } from '#people/writes.ts';
 import { type CompanyVisit, companyPermissions } from '#register/community/companies/company.rules.ts';
 import {
   lockMemberships,
@@ -16,6 +18,7 @@ import {
   mailCancellation,
   mailMember,
 } from '#register/community/memberships/announcements.actions.ts';
+import { membershipKey } from '#register/community/memberships/mail-topics.queries.ts';
 import { offerKey, priceOf } from '#register/community/memberships/offer.rules.ts';
 import { readMemberships } from '#register/community/memberships/queries.ts';
 import { additions } from '#register/community/memberships/rules.ts';
@@ -90,6 +93,7 @@ export function cancelMembership(visit: CompanyVisit, id: string, once: string):
     async (tx, { held }) => {
       const { isCancellable, year } = found(held.find((one) => one.id === id));
       if (!isCancellable) return refuse('NOT_CANCELLABLE');
+      await withdrawAnnouncements(tx, [membershipKey(id)]);
       await mailCancellation(tx, visit.company, year, visit.ctx.now());
       const done = await revertMemberships(tx, visit.ctx, id);
       return done.ok ? ok(null) : refuse('NOT_CANCELLABLE');

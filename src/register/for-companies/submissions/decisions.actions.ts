@@ -6,7 +6,7 @@ import { linkIn } from '#kit/base/mail-text.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { addMessages, type Message } from '#people/writes.ts';
+import { addMessages, type Message, retractMessages } from '#people/writes.ts';
 import { owned } from '#register/actors/core/territory.queries.ts';
 import { requestSourceTitle } from '#register/actors/duplicates/access.rules.ts';
 import { changedCells } from '#register/actors/fields/change.rules.ts';
@@ -14,6 +14,7 @@ import { storeChange } from '#register/actors/fields/history.actions.ts';
 import { actorFields, storedActors } from '#register/actors/fields/queries.ts';
 import { writeFields } from '#register/actors/fields/values.actions.ts';
 import { teamSource } from '#register/actors/sources/rules.ts';
+import { decisionUndone } from '#register/actors/updates/undone.messages.ts';
 import { undoContacts, upsertContacts } from '#register/community/contacts/actions.ts';
 import { readContacts } from '#register/community/contacts/queries.ts';
 import { lockMemberships, revertMemberships } from '#register/community/memberships/actions.ts';
@@ -121,6 +122,10 @@ async function addContact(
   return change?.before === null ? change.id : null;
 }
 
+function replyKey({ id }: Submission): string {
+  return `register/submission/${id}`;
+}
+
 function reply(
   { submission, actor }: Outcome,
   { verdict, message, signature, territoryUrl }: Verdict,
@@ -136,7 +141,12 @@ function reply(
   const body = [w.hello, memberText, answer, message, `-- \n${signature[submission.lang]}`]
     .filter(Boolean)
     .join('\n\n');
-  return { recipient: submission.email, subject: subject(submission.company), body };
+  return {
+    recipient: submission.email,
+    subject: subject(submission.company),
+    body,
+    announces: [replyKey(submission)],
+  };
 }
 
 type Refusal = 'SELECTION_CHANGED' | 'NOTHING_TO_DECIDE' | 'ALL_KNOWN';
@@ -205,6 +215,7 @@ export function undoSubmissions(
       await lockMemberships(tx, writer);
       await revertMemberships(tx, writer, id);
       await withdrawInvitations(writer, decided);
+      await retractMessages(tx, decided.map(replyKey), decisionUndone, writer.at);
       await undoContacts(
         tx,
         decided.flatMap(({ undo }) => (undo?.contactId ? { id: undo.contactId, before: null } : [])),

@@ -8,6 +8,7 @@ import { confirmImport, judgeList } from '../../../../test/harness/import-steps.
 import { decide, decideAll, openItem, undo } from '../../../../test/harness/inbox-steps.ts';
 import { mailedTo, rowsIn } from '../../../../test/harness/list-steps.ts';
 import { runTask } from '../../../../test/harness/scheduler.ts';
+import { correctedAfter } from '../../../../test/harness/sent-mail.ts';
 import { storedRows } from '../../../../test/harness/stored.ts';
 import { askToBeListed, respondent } from '../../../../test/harness/survey-steps.ts';
 import { onPeople } from '../../../../test/harness/world.ts';
@@ -36,7 +37,7 @@ onPeople(
     assert.deepEqual([await listedNames(visitor), await contacts()], [['Algolab', 'Bioxa'], ['Bioxa']]);
     assert.match((await visitor.get('/acteurs/bioxa')).text, /Sète/);
     assert.deepEqual(await mailedTo(world, replyWords.subject.fr('Bioxa')), [respondent['email']]);
-    await undo(lead, accepted);
+    assert.deepEqual(await correctedAfter(world, () => undo(lead, accepted)), [respondent['email']]);
     assert.deepEqual([await listedNames(visitor), await contacts()], [['Algolab'], []]);
 
     const known = await openItem(lead, 'ajouts', 'q=algolab');

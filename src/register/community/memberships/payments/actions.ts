@@ -1,17 +1,12 @@
-import { sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import type { Tx } from '#kit/db/database.ts';
 import { applyChanges, type Changes, type FaultAt } from '#kit/fields/record.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
 import { change, type Done, keepImportedTerms, storeMemberships, undoChange } from '../actions.ts';
-import { isUntold } from '../announcements.queries.ts';
-import { membershipsById } from '../queries.ts';
-import { readReceipts } from '../receipt.queries.ts';
-import { outdatedReceipts } from '../receipt.rules.ts';
+import { noteOutdatedReceipts } from '../outdated-receipts.actions.ts';
 import type { Membership } from '../rules.ts';
 import { countedPayments, isRefund } from './balance.rules.ts';
 import { withCorrected, withPayment, withRefund, withRestored } from './changes.rules.ts';
@@ -19,18 +14,6 @@ import { type PaymentValues, paymentFields, refundFields, typedPayment } from '.
 import { isUnusualTotal, type MoneyFault, moneyFaults } from './limits.rules.ts';
 
 type Fault = FaultAt | MoneyFault | Objection<'AMOUNT_NEEDED' | 'AMOUNT_UNUSUAL'>;
-
-/** If the member holds a receipt that these payments contradict, the job mails the one that replaces it. */
-async function noteOutdatedReceipts(tx: Tx, ctx: Ctx, id: string): Promise<void> {
-  const rows = await membershipsById({ db: tx, territory: ctx.territory }, [id]);
-  const keptId = rows[0]?.passedTo;
-  if (keptId) return noteOutdatedReceipts(tx, ctx, keptId);
-  const receipts = await readReceipts(tx, rows);
-  const isOutdated = rows.some((row) => outdatedReceipts(row, receipts).length > 0);
-  await sql`update register.membership
-    set announced = case when ${isOutdated}::boolean then 'changed' when paid then 'paid' else 'member' end
-    where id = ${id} and ${isOutdated ? sql`not (${isUntold})` : sql`announced = 'changed'`}`.execute(tx);
-}
 
 /** Answers the id that undoes it. */
 function changePayments(

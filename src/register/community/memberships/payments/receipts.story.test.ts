@@ -7,6 +7,7 @@ import { exported } from '../../../../../test/harness/list-steps.ts';
 import { mergeProfiles, separateProfile } from '../../../../../test/harness/merge-steps.ts';
 import { waitAMinute } from '../../../../../test/harness/publishing-steps.ts';
 import { runTask } from '../../../../../test/harness/scheduler.ts';
+import { correctedAfter, deliveredMail } from '../../../../../test/harness/sent-mail.ts';
 import { outbox, storedRow, storedRows } from '../../../../../test/harness/stored.ts';
 import { rowsOf, save } from '../../../../../test/harness/table-steps.ts';
 import { filled } from '../../../../../test/harness/wording.ts';
@@ -203,4 +204,21 @@ onPeople('deleting a membership names its payment and receipt, which the next on
   );
   issued.shows(filled(receiptWords.replaced, 2));
   assert.match(await receiptText(world, 2), /remplace le reçu n° 1/);
+});
+
+onPeople('a member is told when a payment is taken back, or the membership deleted', async (world) => {
+  const { team, api, id, pay, mailed } = await member(world);
+  await pay('300');
+  await mailed();
+  await deliveredMail(world);
+  await api.done('PATCH', `/memberships/${id}`, { paid: false });
+  assert.match((await mailed())[1], /Il annule le reçu n° 1/);
+  const remove = async () => {
+    await team.send(
+      (await team.get(`${membersPath}/selection/suppression?ligne=${id}`)).form(memberWords.delete),
+    );
+    await mailed();
+    await mailed();
+  };
+  assert.deepEqual(await correctedAfter(world, remove), ['compta@avelune.invalid']);
 });
