@@ -162,6 +162,7 @@ export const nouns: Phrases = {
   logos: ['un lot de logos', 'a batch of logos'],
   mail: ['des courriels', 'emails'],
   mail_language: ['la langue de ses courriels', 'the language of their emails'],
+  mail_limit: ['la limite d’envoi des courriels', 'the limit on sending emails'],
   mail_refusal: ['un refus des envois groupés', 'a refusal of mailings'],
   mailing: ['un envoi groupé', 'a mailing'],
   mandate: ['un rôle', 'a role'],

@@ -76,6 +76,21 @@ async function requeue(ctx: Ctx, gate: Gate, which: RawBuilder<unknown>, demoOnl
   return done.ok ? done.value.length : 0;
 }
 
+/** Forgets the limits that the provider showed, and tries again what it refused for them. */
+export function liftQuota(ctx: Ctx): Promise<Result<null, 'ALREADY_DONE'>> {
+  return runAction<null, never>(ctx, {
+    allowed,
+    once: null,
+    events: { event: 'mail_limit.lifted', subject: 'people/mail-limit' },
+    work: async (tx) => {
+      await sql`update people.outbox_message set quota = null where quota is not null`.execute(tx);
+      await sql`update people.outbox_message set next_attempt_at = ${ctx.now()}
+        where state = 'waiting' and failure = 'quota'`.execute(tx);
+      return ok(null);
+    },
+  });
+}
+
 /** Gives a failed message up for good and erases it. */
 export function discardMessage(
   ctx: Ctx,

@@ -14,7 +14,7 @@ import { isDemoVisitor } from '../core/demo.queries.ts';
 import { peopleWords } from '../core/messages.ts';
 import { WithAddress } from './address.component.tsx';
 import { causesQuestion } from './causes.component.ts';
-import { discardMessage, resendMessages } from './failures.actions.ts';
+import { discardMessage, liftQuota, resendMessages } from './failures.actions.ts';
 import {
   countUnsent,
   type FailedMessage,
@@ -27,6 +27,8 @@ import {
   remindsAdministrator,
 } from './failures.queries.ts';
 import { MailNotice } from './mail-notice.component.tsx';
+import { limitsText } from './mailings/notices.component.tsx';
+import { findQuota, readLimits, readOverLimit } from './mailings/pace.queries.ts';
 import { failureWords, mailWords, resendRefusals } from './messages.ts';
 import { PauseNotice } from './pause.component.tsx';
 import { outboxPermissions } from './permissions.ts';
@@ -41,6 +43,7 @@ export const showFailedMail: Screen = async (visit) => {
   );
   const causes = await visibleCauses(visit);
   const pause = await findPause(visit.ctx);
+  const limit = await limitNotice(visit);
   const queued = visit.url.searchParams.get('renvoyes') ?? '';
   return page(visit, {
     title: w.title,
@@ -54,6 +57,7 @@ export const showFailedMail: Screen = async (visit) => {
           <Notice kind="info" role="status" text={ifMailed(visit, w.queued(Number(queued)))} />
         )}
         <PauseNotice lang={lang} pause={pause} showsRemedy />
+        {limit}
         {(delayed.total > 0 ||
           causes.some((one) => !['permanent', 'unconfirmed', 'stale'].includes(one.failure))) && (
           <resendForm.Form visit={visit} thing={null} button={w.resendAll} intro={w.resendAllHint} />
@@ -65,6 +69,35 @@ export const showFailedMail: Screen = async (visit) => {
     ),
   });
 };
+
+/** A message that a limit holds back has not failed, so no table lists it. */
+async function limitNotice(visit: Visit): Promise<VNode | null> {
+  const { ctx, lang } = visit;
+  const w = inLang(mailWords, lang);
+  const limits = await readLimits(ctx);
+  const quota = await findQuota(ctx);
+  const { count, until } = await readOverLimit(ctx, limits);
+  if (count === 0 && !quota) return null;
+  return (
+    <Notice kind="warning" title={limitsText(limits, lang)}>
+      {count > 0 && <p>{w.overLimit(count, formatInstant(until, lang))}</p>}
+      <p>{quota ? w.limitLearnt(formatInstant(quota.until, lang)) : w.limitDeclared}</p>
+      {quota && <liftForm.Form visit={visit} thing={null} />}
+    </Notice>
+  );
+}
+
+const liftForm: DeclaredForm<null> = declareForm({
+  load: () => null,
+  form: ({ lang }) => ({
+    path: '/courriels/renvoi',
+    hidden: { act: 'lift' },
+    button: { label: mailWords.liftLimit[lang], kind: 'secondary' },
+  }),
+  act: ({ ctx }) => liftQuota(ctx),
+  refusals: {},
+  back: () => '/courriels',
+});
 
 interface ListProps {
   readonly visit: Visit;
@@ -167,6 +200,7 @@ const causesForm: DeclaredForm<FailureCause[]> = declareForm({
 /** POST /courriels/renvoi */
 export const resendSeveral: Screen = byField('act', {
   causes: causesForm.postOn(showFailedMail),
+  lift: liftForm.postOn(showFailedMail),
   '': resendForm.postOn(showFailedMail),
 });
 

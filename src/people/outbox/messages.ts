@@ -67,6 +67,20 @@ export const mailWords = {
     fr: 'Les messages sont conservés et l’envoi reprendra automatiquement.',
     en: 'The messages are kept and sending will resume automatically.',
   },
+  overLimit: {
+    fr: (count: number, at: string) =>
+      `Messages en attente à cause de cette limite\u00a0: ${count}. Le premier pourra partir le ${at}.`,
+    en: (count: number, at: string) =>
+      `Messages waiting because of this limit: ${count}. The first can leave on ${at}.`,
+  },
+  limitLearnt: {
+    fr: (until: string) =>
+      `Totem a déduit cette limite d’un refus du serveur de courriel, et l’applique jusqu’au ${until}. Levez-la si elle est fausse, ou si votre offre a changé.`,
+    en: (until: string) =>
+      `Totem inferred this limit from a refusal by the mail server, and applies it until ${until}. Lift it if it is wrong, or if your plan has changed.`,
+  },
+  limitDeclared: { fr: 'L’hébergeur a fixé cette limite.', en: 'The host has set this limit.' },
+  liftLimit: { fr: 'Lever la limite', en: 'Lift the limit' },
   dismiss: { fr: 'Abandonner', en: 'Discard' },
   dismissHint: {
     fr: '« Abandonner » efface le message et le retire de cette liste.',

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { record } from '#journal/record.ts';
 import { ok } from '#kit/base/result.ts';
 import { type Mail, MailError } from '#kit/context/mail.ts';
+import { formatInstant } from '#kit/dates/instant.ts';
 import { mailingsPath } from '#kit/lists/list.ts';
 import { saveForm } from '../../../../test/harness/actor-steps.ts';
 import { eraseAddress, eraseAt } from '../../../../test/harness/community-steps.ts';
@@ -14,7 +15,7 @@ import { privacyWords } from '../../privacy/messages.ts';
 import { addMessage } from '../../writes.ts';
 import { deliverOutbox } from '../delivery.actions.ts';
 import { mailingRefusals, mailingWords as w } from '../mailing.messages.ts';
-import { failureWords } from '../messages.ts';
+import { failureWords, mailWords } from '../messages.ts';
 import { historyWords as h, stateNames, writingWords } from './messages.ts';
 import { readPace } from './pace.queries.ts';
 
@@ -98,6 +99,15 @@ onPeople('a limit that the provider showed is kept from then on, with room for a
   assert.equal((await deliver(world, undefined, provider)).length, 18);
   await askLink(world);
   assert.deepEqual(names(await deliver(world, undefined, provider)), ['territory-lead']);
+
+  const administrator = await world.enter('mandate/administrator');
+  const page = await administrator.get('/courriels');
+  const inHours = (hours: number) =>
+    formatInstant(new Date(world.ctx.now().getTime() + hours * 3_600_000), 'fr');
+  page.shows(writingWords.perDay.fr('20'), mailWords.overLimit.fr(12, inHours(24)));
+  page.shows(mailWords.limitLearnt.fr(inHours(45 * 24 - 25)));
+  (await administrator.send(page.form(mailWords.liftLimit))).lacks(mailWords.liftLimit);
+  assert.equal((await deliver(world)).length, 12);
 });
 
 onPeople('a mailing holds its text once, and does not reach somebody who left the list', async (world) => {

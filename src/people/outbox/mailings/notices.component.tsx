@@ -119,6 +119,15 @@ function duration(seconds: number, lang: Lang): string {
   return Math.floor(seconds / size).toLocaleString(lang, { style: 'unit', unit, unitDisplay: 'long' });
 }
 
+export function limitsText(limits: Pace['limits'], lang: Lang): string {
+  const w = inLang(writingWords, lang);
+  const texts = (['perHour', 'perDay'] as const).flatMap((period) => {
+    const limit = limits[period];
+    return limit ? w[period](limit.toLocaleString(lang)) : [];
+  });
+  return texts.length > 0 ? w.limits(texts.join(', ')) : w.noLimit;
+}
+
 /** Below this, no provider's limit is likely to be reached. */
 const fewMessages = 100;
 
@@ -128,11 +137,7 @@ export function sendingTime({ lang, site }: Visit, pace: Pace, count: number): s
   const w = inLang(writingWords, lang);
   const { seconds } = pace;
   if (seconds === null) return w.putOff;
-  const limits = (['perHour', 'perDay'] as const).flatMap((period) => {
-    const limit = pace.limits[period];
-    return limit ? w[period](limit.toLocaleString(lang)) : [];
-  });
-  const why = limits.length > 0 ? w.limits(limits.join(', ')) : w.noLimit;
+  const why = limitsText(pace.limits, lang);
   if (seconds >= 60) return `${w.takes(duration(seconds, lang))} ${why}`;
   return count > fewMessages ? `${w.quick} ${why}` : w.quick;
 }

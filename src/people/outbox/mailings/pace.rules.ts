@@ -15,7 +15,7 @@ export interface OutboxLoad {
 
 export type Sent = Omit<OutboxLoad, 'waiting'>;
 
-const periods = [
+export const periods = [
   ['perHour', 3600],
   ['perDay', 86_400],
 ] as const;
@@ -29,12 +29,16 @@ export function hasLimit(limits: MailLimits): boolean {
   return Boolean(limits.perHour || limits.perDay);
 }
 
-/** The last priority that may leave now. Mail to one person leaves a twentieth of each limit, and a link is always tried. */
+/** How much of a limit this priority may use. Mail to one person leaves a twentieth of it. */
+export function shareOf(priority: number, limit: number): number {
+  return priority > priorities.single ? mailingShare(limit) : Math.ceil(limit * 0.95);
+}
+
+/** The last priority that may leave now. A link is always tried. */
 export function lastPriority(limits: MailLimits, sent: Sent): number {
-  const isWithin = (share: (limit: number) => number): boolean =>
-    periods.every(([period]) => !limits[period] || sent[period] < share(limits[period]));
-  if (isWithin(mailingShare)) return priorities.bulk;
-  return isWithin((limit) => Math.ceil(limit * 0.95)) ? priorities.single : priorities.link;
+  const isWithin = (priority: number): boolean =>
+    periods.every(([period]) => !limits[period] || sent[period] < shareOf(priority, limits[period]));
+  return [priorities.bulk, priorities.single].find(isWithin) ?? priorities.link;
 }
 
 /** A limit that the provider showed by refusing a message. */
