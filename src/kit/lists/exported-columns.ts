@@ -43,5 +43,6 @@ function withValues<Row>(column: DataColumn<Row>, name: ExportName | undefined, 
     ...one,
     label: one.exportLabel ?? exportedChoice(name, one.value)?.[lang] ?? one.label,
   }));
-  return { ...column, choices };
+  if (column.type === 'choices' || !column.exported) return { ...column, choices };
+  return { ...column, choices, value: (row: Row) => column.exported?.(row) ?? column.value(row) };
 }

@@ -33,7 +33,7 @@ interface ColumnBase<Row> {
   readonly head: string;
   /** For a column that several lists share. Otherwise see the list's `exportNames`. */
   readonly exportName?: ExportName | undefined;
-  /** Replaces a text's value in files, where that value is made of a page's labels. */
+  /** Replaces a text's value in files, where that value is made of a page's labels. For a choice, null keeps its value. */
   readonly exported?: (row: Row) => string | null;
   /** Replaces the formatted value on the page. */
   readonly cell?: (row: Row) => ComponentChildren;

@@ -14,6 +14,7 @@ export const memberFieldExportNames = {
     values: {
       yes: { fr: 'Payée', en: 'Paid' },
       no: { fr: 'Non payée', en: 'Not paid' },
+      part: { fr: 'Payée en partie', en: 'Partly paid' },
     },
   },
   paidOn: { fr: 'Date du paiement', en: 'Payment date' },

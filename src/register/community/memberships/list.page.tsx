@@ -14,7 +14,7 @@ import { readCompanySettings } from '../companies/settings.queries.ts';
 import { isTeam } from '../contacts/forms.page.tsx';
 import { readContacts } from '../contacts/queries.ts';
 import { undoChange } from './actions.ts';
-import { memberExportNames } from './export-names.rules.ts';
+import { memberExportNames, memberFieldExportNames } from './export-names.rules.ts';
 import { memberFields } from './fields.rules.ts';
 import { aboutDues } from './mail-topics.queries.ts';
 import { memberRefusals, memberWords } from './messages.ts';
@@ -84,6 +84,8 @@ function columns(visit: Visit, rows: readonly Membership[]): ListColumn<Membersh
     duesCents,
     {
       ...paid,
+      exported: (row: Membership) =>
+        row.partPaidCents ? memberFieldExportNames.paid.values.part[lang] : null,
       cell: (row: Membership) =>
         row.partPaidCents ? <ChoiceTag label={w.partPaid} colour={meaningColours.waiting} /> : paidCell(row),
     },

@@ -122,6 +122,14 @@ export const memberWords = {
     fr: (amount: string) => `cotisations payées : ${amount}`,
     en: (amount: string) => `dues paid: ${amount}`,
   },
+  owed: {
+    fr: (amount: string) => `reste à payer\u00a0: ${amount}`,
+    en: (amount: string) => `outstanding: ${amount}`,
+  },
+  owedAtLeast: {
+    fr: (amount: string) => `reste à payer\u00a0: au moins ${amount}`,
+    en: (amount: string) => `outstanding: at least ${amount}`,
+  },
   withoutAmount: {
     fr: (count: number) => counted(count, 'fr', 'paiement sans montant', 'paiements sans montant'),
     en: (count: number) => `${counted(count, 'en', 'payment')} with no amount recorded`,

@@ -35,7 +35,7 @@ onPeople(
       /600.*250.*350/s,
     );
     const listed = await team.get(`${membersPath}?fiche=${id}`);
-    listed.shows(memberWords.paidInPart.fr(1), memberWords.paidNothing.fr(0));
+    listed.shows(memberWords.paidInPart.fr(1), memberWords.paidNothing.fr(0), memberWords.owed.fr('350'));
     assert.ok(listed.root.querySelector('.list tbody tr')?.text.includes(memberWords.partPaid.fr));
     assert.deepEqual(JSON.parse(listed.root.querySelector('#grid-data')?.text ?? '').rows[0].shownAs, {
       dues_paid_2026: { [memberWords.unpaid.fr]: memberWords.partPaid.fr },
@@ -44,6 +44,7 @@ onPeople(
     await api.done('PATCH', path, { name: 'Karim Belval' });
     assert.match((await team.get(`/territoire/personnes/${id}`)).text, /250.*350/s);
     const [row] = await exported(team, await team.get(`${membersPath}?paiement=non`));
+    assert.equal(row?.['Paiement'], memberWords.partPaid.fr);
     assert.deepEqual(
       Object.values(row ?? {})
         .slice(-4, -2)

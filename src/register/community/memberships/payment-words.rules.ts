@@ -19,7 +19,7 @@ const paid =
 const validated =
   /^(?:(?:commande|paiement|order|payment) )?(?:validee?|confirmee?|effectue|traitee?|completed?|confirmed|processed|successful|ok)$/;
 const unpaid =
-  /^(?:(?:cotisation|paiement|reglement|cheque|virement|prelevement|payment) )?(?:(?:non|pas|pas encore|not|not yet) (?:payee?|reglee?|recue?|encaissee?|a jour|paid|received)|pas encore|not yet|impayee?|a (?:payer|regler|relancer|encaisser|recevoir|facturer)|en attente(?: de (?:paiement|reglement)| d encaissement)?|en retard|rejetee?|unpaid|pending(?: payment| new| renewal)?|awaiting payment|overdue|past due|outstanding|due)$/;
+  /^(?:(?:cotisation|paiement|reglement|cheque|virement|prelevement|payment) )?(?:(?:non|pas|pas encore|not|not yet) (?:payee?|reglee?|recue?|encaissee?|a jour|paid|received)|payee? en partie|partly paid|pas encore|not yet|impayee?|a (?:payer|regler|relancer|encaisser|recevoir|facturer)|en attente(?: de (?:paiement|reglement)| d encaissement)?|en retard|rejetee?|unpaid|pending(?: payment| new| renewal)?|awaiting payment|overdue|past due|outstanding|due)$/;
 const ended =
   /^(?:(?:adhesion|membership) )?(?:expiree?|perimee?|resiliee?|demission|demissionnaire|radiee?|ancien (?:membre|adherent)|expired|lapsed|resigned|former member)$/;
 const creditNote = /^(?:avoir|note de credit|credit note|chargeback)$/;

@@ -185,7 +185,9 @@ export function drawMemberships(frame: CompanyFrame, page: MembershipPage): Prom
               ))}
             </ul>
           )}
-          {held.some((one) => !one.paid && one.duesCents) && <p class="muted">{w.receiptLater}</p>}
+          {held.some((one) => !one.paid && one.duesCents && !one.hasReceipt && !earnsReceipt(one)) && (
+            <p class="muted">{w.receiptLater}</p>
+          )}
           {settings.joining === 'closed' && <p class="muted">{w.askTeam(company.territory.name)}</p>}
         </section>
       </>

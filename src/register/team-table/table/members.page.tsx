@@ -287,6 +287,8 @@ function YearSummary({ visit, all }: { visit: Visit; all: readonly Membership[] 
   const years = [...new Set([year, thisYear(visit), ...all.map((row) => row.year)])].sort((a, b) => b - a);
   const rows = withoutDuplicates(all).filter((row) => row.year === year);
   const inPart = rows.filter((row) => row.partPaidCents).length;
+  const owed = rows.map(amountDue);
+  const owedCents = owed.reduce((sum: bigint, cents) => sum + (cents ?? 0n), 0n);
   const totals = [
     w.members(count),
     // Merged organisations may both have paid.
@@ -297,6 +299,7 @@ function YearSummary({ visit, all }: { visit: Visit; all: readonly Membership[] 
     joined !== null && w.joined(joined),
     w.duesPaid(formatAmount(duesPaidCents, lang)),
     paidWithoutAmount > 0 && w.withoutAmount(paidWithoutAmount),
+    owedCents > 0n && w[owed.includes(null) ? 'owedAtLeast' : 'owed'](formatAmount(owedCents, lang)),
   ];
   const link = (path: string, label: string, isCurrent: boolean): VNode => (
     <a key={path} href={visit.href(path)} aria-current={isCurrent ? 'true' : undefined}>
