@@ -931,6 +931,7 @@ CREATE TABLE register.import (
   undone_at timestamptz,
   undone_by uuid,
   default_inclusion text,
+  membership_count integer,
   PRIMARY KEY (id),
   CONSTRAINT import_number UNIQUE (number),
   FOREIGN KEY (applied_by) REFERENCES people.mandate(id),

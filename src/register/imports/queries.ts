@@ -102,6 +102,13 @@ export async function holdImport(tx: Tx, organisationId: string, id: string): Pr
   return findImport(tx, organisationId, id);
 }
 
+/** Null for an import that an earlier release applied. */
+export async function recordedMemberships(db: ReadDb, id: string): Promise<number | null> {
+  const { rows } = await sql<{ count: number | null }>`
+    select membership_count as count from register.import where id = ${id}`.execute(db);
+  return rows[0]?.count ?? null;
+}
+
 /** Every import of this organisation, the newest first. */
 export async function listImports(db: ReadDb, organisationId: string): Promise<ImportNow[]> {
   const { rows } = await sql<Row>`select ${importColumns} from register.import as i

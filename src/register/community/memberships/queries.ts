@@ -197,14 +197,11 @@ export async function countChanged(
   return rows[0] ?? { saved: 0, deleted: 0 };
 }
 
-/** How many memberships of each year still have something of this import, the latest year first. */
-export async function changedYears(
-  ctx: Reader,
-  importId: string,
-): Promise<{ year: number; count: number }[]> {
-  const { rows } = await sql<{ year: number; count: number }>`
-    select year, count(*)::int from register.membership where ${owned(ctx)} and deleted_at is null
+/** The years whose memberships still have something of this import, the latest first. */
+export async function changedYears(ctx: Reader, importId: string): Promise<{ year: number }[]> {
+  const { rows } = await sql<{ year: number }>`
+    select distinct year from register.membership where ${owned(ctx)} and deleted_at is null
       and (change_id = ${importId} or id in (select membership_id from register.dues_payment where change_id = ${importId}))
-    group by year order by year desc`.execute(ctx.db);
+    order by year desc`.execute(ctx.db);
   return rows;
 }

@@ -1,4 +1,5 @@
 // The memberships that a list of organisations gives. They are planned from its file, once each row's organisation is known.
+import { sql } from 'kysely';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -107,7 +108,7 @@ export async function confirmedDues(
 }
 
 /** After the organisations are written. `idOf` gives the id of one that the plan names. */
-export function storeDues(
+export async function storeDues(
   tx: Tx,
   ctx: Ctx,
   importId: string,
@@ -115,5 +116,6 @@ export function storeDues(
   idOf: (actor: string) => string,
 ): Promise<void> {
   const items = plan.items.map((row) => ({ ...row, actorId: row.actorId && idOf(row.actorId) }));
+  await sql`update register.import set membership_count = ${items.length} where id = ${importId}`.execute(tx);
   return storeImportedMemberships(tx, ctx, importId, { ...plan, items });
 }

@@ -53,6 +53,7 @@ onPeople(
 
     const [, { id }] = await readMemberships(world.ctx);
     await saveForm(lead, `${membersPath}/${id}/paiements/nouveau`, { cents: '80' });
+    (await lead.get(done.path)).shows(duesWords.stored.fr(3));
     await undo(lead, done);
     const left = await readMemberships(world.ctx);
     assert.deepEqual(

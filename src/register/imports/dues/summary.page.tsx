@@ -8,7 +8,7 @@ import { yearPath } from '#register/community/memberships/list.page.tsx';
 import { changedYears } from '#register/community/memberships/queries.ts';
 import { readStoredRows } from '../batches/stored-rows.actions.ts';
 import { planOfImport } from '../plan.queries.ts';
-import type { ImportNow } from '../queries.ts';
+import { type ImportNow, recordedMemberships } from '../queries.ts';
 import { type DuesPlan, duesOfDraft, hasDues } from './actions.ts';
 import { duesRefusals, duesWords } from './messages.ts';
 
@@ -22,7 +22,7 @@ export async function previewDues({ ctx, lang }: Visit, one: ImportNow): Promise
   return duesOfDraft(ctx, one, rows, lang);
 }
 
-/** What a draft would record, or what an applied import still has in the list of members. */
+/** What a draft would record, or what an applied import recorded. */
 export async function duesSection(
   visit: Visit,
   one: ImportNow,
@@ -32,7 +32,7 @@ export async function duesSection(
   const { ctx, lang } = visit;
   const w = inLang(duesWords, lang);
   const years = plan ? [] : await changedYears(ctx, one.id);
-  const stored = years.reduce((sum, { count }) => sum + count, 0);
+  const stored = await recordedMemberships(ctx.db, one.id);
   const [payments, ...warnings] = plan?.notes ?? [];
   const byYear = [...Map.groupBy(plan?.items ?? [], ({ year }) => year)]
     .sort(([a], [b]) => b - a)
@@ -43,7 +43,7 @@ export async function duesSection(
   return (
     <section class="stack" aria-labelledby="dues">
       <h3 id="dues">{w.title}</h3>
-      <p>{plan ? [...byYear, payments].join(' ') : w.stored(stored)}</p>
+      {plan ? <p>{[...byYear, payments].join(' ')}</p> : stored !== null && <p>{w.stored(stored)}</p>}
       {plan?.isOpen && <Notice kind="warning" text={duesRefusals.DUES_QUESTION[lang]} />}
       {warnings.map((text) => (
         <Notice key={text} kind="warning" text={text} />
