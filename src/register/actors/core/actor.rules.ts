@@ -138,3 +138,6 @@ export function newSlug(name: string, taken: Set<string>): string {
   taken.add(slug);
   return slug;
 }
+
+/** The source's title for what an organisation says of itself. */
+export const declarationTitle = 'Déclaration de l’acteur';

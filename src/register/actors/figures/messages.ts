@@ -43,6 +43,7 @@ export const figureWords = {
   rivals: valueWords.rivals,
   only: { fr: 'Seule valeur connue.', en: 'The only value known.' },
   agreed: { fr: 'Les sources concordent.', en: 'The sources agree.' },
+  declared: { fr: 'Corrigée par l’organisation elle-même.', en: 'Corrected by the organisation itself.' },
   known: {
     fr: 'Affichée parce que l’autre source ne donne pas de valeur exacte.',
     en: 'Shown because the other source gives no exact value.',

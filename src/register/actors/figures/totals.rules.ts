@@ -7,7 +7,7 @@ import { type FigureContent, plainNumber, unitAfter } from '../model/figure.rule
 import type { Indicator } from '../model/indicator.rules.ts';
 import type { TypedIndicator } from './built-in.rules.ts';
 import { incompleteYears, type YearlyValues } from './coverage.rules.ts';
-import { figuresAgree } from './data/agreement.rules.ts';
+import { corrects, figuresAgree } from './data/agreement.rules.ts';
 import type { ActorFigures, TotalledType, YearFigures, YearlyType } from './data/figures.rules.ts';
 import { atLowerBound, bracketOf, type CountedYear, lowerBoundWords } from './lower-bounds.rules.ts';
 
@@ -131,7 +131,10 @@ export function totalOfYear(
   const contested = years.filter(
     ({ type, shown: [first], competing }) =>
       type !== 'round' &&
-      competing.some((one) => first !== undefined && !figuresAgree(one.content, first.content, type)),
+      competing.some(
+        (one) =>
+          first !== undefined && !corrects(first, one) && !figuresAgree(one.content, first.content, type),
+      ),
   );
   const sum = known.reduce((all, one) => all + one, 0n);
   return {

@@ -6,6 +6,7 @@ import { readSiren } from '../actors/identifier.rules.ts';
 import { nameAlerts } from '../actors/name-alerts.rules.ts';
 import { typedCityAbroad, typedCommune } from '../actors/read-place.rules.ts';
 import { addsUp, type ShownFacts } from '../actors/values.rules.ts';
+import { declarationTitle } from '../core/actor.rules.ts';
 import { holdsContact } from '../core/cells.rules.ts';
 import {
   type ActorField,
@@ -225,8 +226,6 @@ export function answerFaults(given: readonly GivenAnswer[]): AnswerFault[] {
     return faults;
   });
 }
-
-export const declarationTitle = 'Déclaration de l’acteur';
 
 /**
  * What an actor declares of itself as a source: read first hand (S), the day it was sent. Published nowhere but here, so its address

@@ -291,7 +291,7 @@ function ShownValue({ visit, indicator, year }: ShownProps) {
   const w = inLang(figureWords, lang);
   const [shown] = year.figures;
   if (shown === undefined) return null;
-  const contested = year.because !== 'only' && year.because !== 'agreed';
+  const contested = !['only', 'agreed', 'declared'].includes(year.because);
   return (
     <>
       <FigureCell visit={visit} indicator={indicator} figure={shown} />{' '}

@@ -1,9 +1,9 @@
 import type { FactRequest } from '#register/actors/company-facts/requests.queries.ts';
+import { declarationTitle } from '#register/actors/core/actor.rules.ts';
 import { allReports, type FactReport } from '#register/actors/figures/data/fact.rules.ts';
 import { readFacts } from '#register/actors/figures/data/figures.queries.ts';
 import { enteredAsPublic } from '#register/actors/figures/data/once-public.queries.ts';
 import { readChoices } from '#register/actors/publishing/queries.ts';
-import { declarationTitle } from '#register/actors/updates/corrections.rules.ts';
 import type { CompanyVisit } from '#register/community/companies/company.rules.ts';
 
 /** The public facts, latest first. A manager also reads those that the company hid, if it declared them or they were public, without remarks, which may be the team's. */

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { declarationTitle } from '#register/actors/core/actor.rules.ts';
 import { withBuiltIn } from '#register/actors/figures/built-in.rules.ts';
 import { countDifferent } from '#register/actors/figures/data/agreement.rules.ts';
 import { combineFigures } from '#register/actors/figures/data/figures.rules.ts';
@@ -115,5 +116,20 @@ test('headcounts disagree only if no number fits both', () => {
     assert.equal(quoted(total).contested, different - 1);
     assert.equal(countDifferent(figures, 'headcount'), different);
     assert.equal(whyShown(years[0].shown[0], years[0].competing, 'headcount') === 'agreed', different === 1);
+  }
+});
+
+test('a company’s accepted correction is no disagreement, until a later source differs', () => {
+  const [listed] = company({ 2025: 23 }).figures;
+  const [told] = company({ 2025: 30 }).figures;
+  const source = { ...told.source, title: declarationTitle };
+  const own = { ...told, id: 'own', mark: 'S', readOn: '2026-06-01', source };
+  for (const [readOn, contested, because] of [
+    ['2026-01-01', 0, 'declared'],
+    ['2026-09-01', 1, 'mark'],
+  ]) {
+    const { years } = combineFigures([], [{ ...listed, mark: 'P', readOn }, own]);
+    assert.equal(quoted(totalsOf([{ years, activeUntil: null }], indicators)[0]).contested, contested);
+    assert.equal(whyShown(years[0].shown[0], years[0].competing, 'headcount'), because);
   }
 });

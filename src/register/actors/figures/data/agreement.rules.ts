@@ -1,3 +1,5 @@
+import { declarationTitle } from '../../core/actor.rules.ts';
+import type { ActorFigure } from '../../model/figure.rules.ts';
 import { type FigureContent, sameFigure } from '../../model/figure.rules.ts';
 import { type Bracket, bracketIn } from './bracket.rules.ts';
 import type { TotalledType } from './figures.rules.ts';
@@ -13,6 +15,11 @@ export function figuresAgree(a: FigureContent, b: FigureContent, type: TotalledT
   if (type !== 'headcount') return false;
   const [first, second] = [rangeOf(a), rangeOf(b)];
   return first !== null && second !== null && first.low <= second.high && second.low <= first.high;
+}
+
+/** The organisation's own accepted figure corrects what was read until then. A source that is read later may still disagree. */
+export function corrects(shown: ActorFigure, other: ActorFigure): boolean {
+  return shown.source.title === declarationTitle && other.readOn <= shown.readOn;
 }
 
 /** How many different values the figures give, the shown one coming first. */

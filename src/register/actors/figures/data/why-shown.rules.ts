@@ -1,10 +1,20 @@
 import type { ActorFigure } from '../../model/figure.rules.ts';
-import { figuresAgree } from './agreement.rules.ts';
+import { corrects, figuresAgree } from './agreement.rules.ts';
 import type { TotalledType } from './figures.rules.ts';
 import { marksByStrength } from './shown.rules.ts';
 
 export type FigureBecause =
-  'only' | 'agreed' | 'known' | 'date' | 'mark' | 'public' | 'latest' | 'fact' | 'last' | 'first';
+  | 'only'
+  | 'agreed'
+  | 'declared'
+  | 'known'
+  | 'date'
+  | 'mark'
+  | 'public'
+  | 'latest'
+  | 'fact'
+  | 'last'
+  | 'first';
 
 /** `code` is null for a company fact. */
 type Compared = ActorFigure & { readonly code?: string | null; readonly confidential?: boolean };
@@ -16,8 +26,9 @@ export function whyShown(
   type: TotalledType | null,
 ): FigureBecause {
   if (competing.length === 0) return 'only';
-  const rival = competing.find((one) => !figuresAgree(one.content, shown.content, type));
-  if (rival === undefined) return 'agreed';
+  const different = competing.filter((one) => !figuresAgree(one.content, shown.content, type));
+  const rival = different.find((one) => !corrects(shown, one));
+  if (rival === undefined) return different.length > 0 ? 'declared' : 'agreed';
   const isFact = shown.code === null;
   if (rival.content.is === 'unknown' && shown.content.is !== 'unknown') return 'known';
   if (!isFact && rival.code !== null && shown.period > rival.period) return 'date';
