@@ -3,6 +3,7 @@ import { recordedVotes } from '#council/public.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { lostWords, wordsOf } from '#kit/pdf/lost-words.ts';
 import type { Candidature } from '../candidatures/queries.ts';
+import { whyEmpty } from '../dossier/embeds/empty-block.component.ts';
 import { frozenPart } from '../model/deposit-content.rules.ts';
 import { printWarningWords as words } from './print-warnings.messages.ts';
 import { printWarnings, textsIn } from './print-warnings.rules.ts';
@@ -60,6 +61,9 @@ export async function printWarningList(
   const filing = read ?? (await readFiling(ctx, candidature));
   const { answers } = filing;
   const lost = await lostOrNone(answers.map((one) => one.text));
+  const empty = new Map<string | undefined, { name: string; cause: string }>();
+  for (const { block } of answers.flatMap((one) => printWarnings(one, lost)))
+    if (block !== undefined) empty.set(block, await whyEmpty(visit, candidature, block));
   const items = candidature.call.content.criteria
     .flatMap((one) => one.questions)
     .flatMap(({ key, ask }) => {
@@ -71,11 +75,14 @@ export async function printWarningList(
         <li key={key}>
           <a href={href(`/candidatures/${candidature.slug}/dossier/questions/${key}`)}>{ask[lang]}</a>
           <ul>
-            {warnings.map(({ code, text }) => (
-              <li key={code + text}>
-                {words[code][lang]} {text && <q>{text}</q>}
-              </li>
-            ))}
+            {warnings.map(({ code, text, block }) => {
+              const name = text || empty.get(block)?.name;
+              return (
+                <li key={code + (block ?? text)}>
+                  {words[code][lang]} {name && <q>{name}</q>} {empty.get(block)?.cause}
+                </li>
+              );
+            })}
           </ul>
         </li>
       );

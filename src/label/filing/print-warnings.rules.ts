@@ -14,6 +14,8 @@ export interface PrintWarning {
     | 'TABLE_TOO_WIDE';
   /** The caption, or the words around the fault. */
   readonly text: string;
+  /** The id of an empty block. */
+  readonly block?: string;
 }
 
 const fontSizeMin = 7;
@@ -37,10 +39,16 @@ export function printWarnings(
   );
   const ofEmbeds = embedsOf(answer).flatMap(({ kind, id, label }): PrintWarning[] => {
     if (!rich?.[kind === 'image' ? 'images' : 'blocks'].some((one) => one.id === id))
-      return [{ code: kind === 'image' ? 'IMAGE_MISSING' : 'BLOCK_EMPTY', text: label }];
+      return [
+        kind === 'image'
+          ? { code: 'IMAGE_MISSING', text: label }
+          : { code: 'BLOCK_EMPTY', text: label, block: id },
+      ];
     return kind === 'image' && label === '' ? [{ code: 'IMAGE_UNDESCRIBED', text: '' }] : [];
   });
-  const distinct = new Map([...ofEmbeds, ...wideTables].map((one) => [one.code + one.text, one]));
+  const distinct = new Map(
+    [...ofEmbeds, ...wideTables].map((one) => [one.code + (one.block ?? one.text), one]),
+  );
   const lostHere = [...new Set(text.split(/\s+/))].filter((word) => lost.has(word)).map(withoutMarkup);
   return [
     ...distinct.values(),

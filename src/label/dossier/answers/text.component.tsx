@@ -3,6 +3,7 @@ import { markdownHtml } from '#kit/formats/markdown.ts';
 import type { Embed } from '#kit/formats/rich-text.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { RichText } from '#kit/ui/rich-text/rich-text.tsx';
+import { findingPrefix } from '#register/public.ts';
 import type { BlockNotes } from '../../model/block-notes.rules.ts';
 import type { RichAnswer } from '../../model/rich-answer.rules.ts';
 import { blockTitle } from '../../model/rich-answer-text.rules.ts';
@@ -52,6 +53,7 @@ export function AnswerText({ visit, answer: { text, rich }, images, topHeading, 
 }
 
 /** Says that a picture has no file, or that a block has no data. */
-export function missingText({ kind, label }: Embed, lang: Visit['lang']): string {
+export function missingText({ kind, id, label }: Embed, lang: Visit['lang']): string {
+  if (kind === 'block' && id.startsWith(findingPrefix)) return embedWords.keepFinding[lang];
   return embedWords[kind === 'image' ? 'missingImage' : 'missingBlock'][lang] + (label && ` (${label})`);
 }

@@ -1,13 +1,12 @@
 import { inLang } from '#kit/base/i18n.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
-import { findingPrefix } from '#register/public.ts';
 import { ownDossier } from '../../candidatures/access.page.ts';
 import { dossierFrame } from '../../candidatures/navigation.component.tsx';
 import { importedPrefix } from '../../model/rich-answer.rules.ts';
 import { draftImages } from '../answers/rules.ts';
 import { BlockContent } from './block.component.tsx';
-import { championsId } from './champions.queries.ts';
+import { whyEmpty } from './empty-block.component.ts';
 import { embedWords } from './messages.ts';
 import { readAssets } from './queries.ts';
 import { findBlock } from './resolve.queries.ts';
@@ -29,13 +28,7 @@ export const showBlock: Screen = async (visit) => {
         {block ? (
           <BlockContent visit={visit} block={block} images={draftImages(candidature.slug)} />
         ) : (
-          <p>
-            {id === championsId
-              ? w.publishChampions
-              : id.startsWith(findingPrefix)
-                ? w.keepFinding
-                : w.fillDirectory}
-          </p>
+          <p>{(await whyEmpty(visit, candidature, id)).cause}</p>
         )}
         {block && !id.startsWith(importedPrefix) && <p class="answer-note">{w.follows}</p>}
       </div>

@@ -4,10 +4,7 @@ export const embedWords = {
   ...richTextWords,
   missingImage: { fr: 'Image manquante', en: 'Missing picture' },
   missingBlock: { fr: 'Données non disponibles', en: 'No data available' },
-  keepFinding: {
-    fr: 'Ce constat n’est plus publié. La page « Constats » du territoire dit pourquoi.',
-    en: 'This finding is no longer published. The territory’s “Findings” page says why.',
-  },
+  keepFinding: { fr: 'Ce constat n’est plus publié.', en: 'This finding is no longer published.' },
   fillDirectory: {
     fr: 'Rien à afficher pour l’instant. Ce bloc se remplira quand l’annuaire public du territoire aura ces données.',
     en: 'Nothing to show yet. This block will fill in once the territory’s public directory has this data.',

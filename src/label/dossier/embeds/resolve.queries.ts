@@ -23,7 +23,8 @@ type Dossier = Pick<Candidature, 'id'>;
 export async function blockChoices(reader: Ctx, dossier: Dossier, lang: Lang): Promise<BlockChoice[]> {
   const ctx = await directoryReader(reader, dossier.id);
   if (!ctx) return [];
-  const champions = hasArea(ctx, 'champions') ? [{ id: championsId, label: championsWords.title[lang] }] : [];
+  const hasChampions = hasArea(ctx, 'champions') && (await championsBlock(ctx)) !== null;
+  const champions = hasChampions ? [{ id: championsId, label: championsWords.title[lang] }] : [];
   const hasCommunity = (await countedBlock(reader, dossier, communityId)) !== null;
   const community = hasCommunity ? [{ id: communityId, label: communityWords.title[lang] }] : [];
   return [...(await directoryBlockChoices(ctx, lang)).toSpliced(2, 0, ...champions), ...community];

@@ -3,7 +3,8 @@ import type { Lang } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { bareSvg } from '#kit/http/svg-file.tsx';
-import { findingWords } from '#register/observatory/findings/messages.ts';
+import { publicReader } from '#register/actors/core/visibility.queries.ts';
+import { findingWords, withdrawalText } from '#register/observatory/findings/messages.ts';
 import { type Finding, sentenceOf } from '#register/observatory/findings/model/finding.rules.ts';
 import {
   captionText,
@@ -12,7 +13,8 @@ import {
   remarkText,
 } from '#register/observatory/findings/model/shown.rules.ts';
 import { findingSketch } from '#register/observatory/findings/model/sketch.component.tsx';
-import { keptFinding, keptFindings } from '#register/observatory/findings/queries.ts';
+import { proposedFindings } from '#register/observatory/findings/proposals.queries.ts';
+import { checkedFindings, keptFinding, keptFindings } from '#register/observatory/findings/queries.ts';
 import { type BlockChoice, type BlockTexts, type DirectoryBlock, findingPrefix } from './rules.ts';
 
 /** They have no caption, which would stay in the text with its figures once these have changed. */
@@ -55,6 +57,21 @@ export function findingChart(finding: Finding, today: string): DirectoryBlock {
 }
 
 /** Null unless it is kept and still holds. */
+/** Why this finding's block is empty. `name` is its last sentence, which may hold a figure that is now hidden. */
+export async function whyNoFinding(
+  reader: Ctx,
+  id: string,
+  lang: Lang,
+): Promise<{ name: string; cause: string }> {
+  const ctx = publicReader(reader);
+  const key = id.slice(findingPrefix.length);
+  const kept = (await checkedFindings(ctx)).find((one) => one.key === key);
+  if (kept?.withdrawal)
+    return { name: kept.lastRead[lang], cause: withdrawalText(kept.withdrawal, kept.finding)[lang] };
+  const proposal = (await proposedFindings(ctx)).find((one) => one.key === key);
+  return { name: proposal ? sentenceOf(proposal, lang) : '', cause: findingWords.notKept[lang] };
+}
+
 export async function findingBlock(ctx: Ctx, id: string): Promise<DirectoryBlock | null> {
   const finding = await keptFinding(ctx, id.slice(findingPrefix.length));
   if (!finding) return null;

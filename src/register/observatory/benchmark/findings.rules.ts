@@ -152,6 +152,7 @@ function rankFinding(comparison: Comparison, measure: Measure): Finding[] {
       ),
       note: noteOf(comparison, sumDefinition(comparison, measure)),
       isPublishable: mayPublish(comparison, measure),
+      hasPublicList: comparison.list.isPublic,
       strength: Math.max(
         5,
         (measure.key === 'density' && list.counts.subject !== 'funded'
@@ -247,6 +248,7 @@ function specialityFinding(comparison: Comparison, speciality: TagShare, positio
       en: `Companies to which the list gives the sector or tag “${tag.label}”, among others. Over the ${list.counts.tags.length} sectors and tags that were tried, chance alone would give such a gap to fewer than one territory in twenty.${isConcentrated ? '' : bars.en}`,
     }),
     isPublishable: mayPublish(comparison),
+    hasPublicList: comparison.list.isPublic,
     strength: Math.max(30, 60 + Math.min(count, 25) - 4 * position + (isConcentrated ? 8 : 0)),
   };
 }

@@ -1,5 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { Withdrawal } from './kept.rules.ts';
+import type { Finding } from './model/finding.rules.ts';
 
 export const findingWords = {
   title: { fr: 'Constats', en: 'Findings' },
@@ -45,8 +46,16 @@ export const findingWords = {
     en: (sentence: string) => `Finding: ${sentence}`,
   },
   teamOnly: {
-    fr: 'Réservé à l’équipe : sa liste est privée, ou compte un montant qui n’est pas public. Si la liste est publique, importez-la de nouveau en citant son adresse ou sa licence.',
-    en: 'For the team only: its list is private, or counts an amount that is not public. If the list is public, import it again and cite its address or its licence.',
+    fr: 'Réservé à l’équipe : sa liste est privée. Si elle est publique, importez-la de nouveau en citant son adresse ou sa licence.',
+    en: 'For the team only: its list is private. If it is public, import it again and cite its address or its licence.',
+  },
+  hiddenAmount: {
+    fr: 'Réservé à l’équipe : il compte un montant que l’annuaire ne publie pas. Il pourra être publié quand ce montant sera de nouveau public.',
+    en: 'For the team only: it counts an amount that the directory does not publish. It can be published once that amount is public again.',
+  },
+  notKept: {
+    fr: 'L’équipe ne le retient pas sur sa page « Constats ».',
+    en: 'The team does not keep it on its “Findings” page.',
   },
   none: { fr: 'Aucun constat pour l’instant', en: 'No findings yet' },
   noneText: {
@@ -76,6 +85,12 @@ export const withdrawalWords: Readonly<Record<Withdrawal, Said>> = {
   },
   private: findingWords.teamOnly,
 };
+
+export function withdrawalText(withdrawal: Withdrawal, finding: Finding | null): Said {
+  return withdrawal === 'private' && finding?.hasPublicList
+    ? findingWords.hiddenAmount
+    : withdrawalWords[withdrawal];
+}
 
 export const findingRefusals = {
   FINDING_GONE: {

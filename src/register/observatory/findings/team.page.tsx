@@ -10,7 +10,7 @@ import { comparisonPath } from '../benchmark/comparison.rules.ts';
 import { readComparisons } from '../benchmark/queries.ts';
 import { arrangeForm, keepForm, type TeamFindings, titleForm } from './forms.page.ts';
 import { bestThree, type KeptFinding, pictureFilePath, publicFindingPath } from './kept.rules.ts';
-import { findingWords, withdrawalWords } from './messages.ts';
+import { findingWords, withdrawalText } from './messages.ts';
 import { FindingCard } from './model/card.component.tsx';
 import { type Finding, sentenceOf } from './model/finding.rules.ts';
 
@@ -32,7 +32,7 @@ function KeptCard({ visit, all, kept }: Props & { readonly kept: KeptFinding }):
   const remove: Button = { label: w.remove, kind: 'secondary', name: 'way', value: 'remove' };
   const tools = (
     <div class="finding-tools">
-      {withdrawal && <Notice kind="warning" text={withdrawalWords[withdrawal][lang]} />}
+      {withdrawal && <Notice kind="warning" text={withdrawalText(withdrawal, finding)[lang]} />}
       {!withdrawal && (
         <>
           <p class="row">
@@ -72,7 +72,7 @@ function ProposedCard({ visit, all, finding }: Props & { readonly finding: Findi
             about={sentenceOf(finding, lang)}
           />
         ) : (
-          <Notice kind="info" text={findingWords.teamOnly[lang]} />
+          <Notice kind="info" text={withdrawalText('private', finding)[lang]} />
         )}
       </div>
     </FindingCard>

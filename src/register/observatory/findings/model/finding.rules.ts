@@ -57,6 +57,8 @@ export interface Finding {
   readonly note: FindingNote;
   /** False if only the team may see it, as when its list is private. */
   readonly isPublishable: boolean;
+  /** If it cannot be published all the same, it counts a hidden amount. */
+  readonly hasPublicList?: boolean;
   /** From 0 to 100; the strongest is proposed first. */
   readonly strength: number;
 }
