@@ -51,7 +51,9 @@ import { teamViews } from '#register/team-table/saved-views/list-views.page.ts';
 import type { OnlineRegister } from '#sirene/public.ts';
 import { LinksTo } from '#site/core/links.component.tsx';
 import { createViewCounter, type ViewCounter } from '#site/page-views/counter.rules.ts';
+import { renameSite } from '#site/settings/settings.actions.ts';
 import { createApi, isApiRequest } from './api/v1/server.ts';
+import { closedPages, type PageAsker } from './closed-pages.ts';
 import { companyGroups } from './company-groups.ts';
 import { createScopeCache, type DispatchParts, dispatch, publicFrame, refuseInFrame } from './dispatch.ts';
 import { createSiteIdentity } from './navigation.ts';
@@ -409,6 +411,7 @@ export function visitWith(
     publicUrl: parts.publicUrl,
     PageForms,
     publicPages,
+    closedPages: (ctx, reader, paths) => closedPages(ctx, pageAsker(parts), reader, paths),
     toolsOf,
     wasSubmitted,
     listViews: teamViews,
@@ -422,6 +425,7 @@ export function visitWith(
     namedSubjects,
     rejectedPledges,
     requestOwnSite,
+    renameSite,
     labelMention,
     companyGroups,
     comingMissions,
@@ -438,6 +442,19 @@ export function visitWith(
     hostingProblems: parts.hostingProblems,
   };
   return visitOf({ request, lang, params, ctx: contextOf(parts, viewer), viewer, site });
+}
+
+function pageAsker(parts: AppParts): PageAsker {
+  const findScope = createScopeCache(contextOf(parts, nobody));
+  const frame = createSiteIdentity();
+  return {
+    dispatching: { log: parts.log, findScope, frame: (visit) => frame(visit), menu: async () => undefined },
+    visitAt: (viewer, path, params) => {
+      const visit = visitWith(parts, viewer, 'fr', new Request(parts.publicUrl + path), params, false);
+      // The links of a page that is only asked for its status are not followed.
+      return { ...visit, site: { ...visit.site, closedPages: undefined } };
+    },
+  };
 }
 
 async function refuse(

@@ -100,7 +100,8 @@ async function assertExcerpts(visitor: Visitor, posts: readonly TypedText[]): Pr
     const description = (await visitor.get(path)).root.querySelector('meta[name=description]');
     assert.ok(description?.getAttribute('content')?.startsWith(firstLine), path);
   }
-  assert.equal(timesIn(parse((await visitor.get('/actualites.atom')).body).text), posts.length);
+  const feed = parse(parse((await visitor.get('/actualites.atom')).body).text).text;
+  assert.equal(feed.split(firstLine).length - 1, plain.length);
 }
 
 /** Saves each form as it comes, then submits and convenes: what is stored now must read the same. */

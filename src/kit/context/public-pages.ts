@@ -83,6 +83,8 @@ export interface LargePageKind {
   /** The `lastmod` of the pages that list them, in the whole instance. */
   changes?(ctx: Ctx): Promise<readonly PageAddress[]>;
   find(ctx: Ctx, path: string): Promise<Entry | undefined>;
+  /** Those of these paths that a visitor can open, in one read. The check of links asks the others' pages. */
+  readonly openAmong?: (ctx: Ctx, paths: readonly string[]) => Promise<string[]>;
   /** With `search`, it alone gives the results of this kind. */
   readonly foundAs?: ResultKind;
   search?(reader: SearchReader, asked: PageSearch): Promise<{ total: number; entries: Entry[] }>;

@@ -6,6 +6,7 @@ export interface FeedEntry {
   readonly address: string;
   readonly title: string;
   readonly text: string;
+  readonly isHtml?: boolean;
   readonly published: Date;
   readonly updated: Date;
 }
@@ -28,7 +29,7 @@ export function atomFeed(feed: {
       xml('link', { rel: 'alternate', href: entry.address }),
       xml('published', {}, entry.published.toISOString()),
       xml('updated', {}, entry.updated.toISOString()),
-      xml('content', { type: 'text' }, entry.text),
+      xml('content', { type: entry.isHtml ? 'html' : 'text' }, entry.text),
     ]),
   );
   const [latest] = feed.entries.toSorted((a, b) => b.updated.getTime() - a.updated.getTime());

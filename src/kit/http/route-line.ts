@@ -1,3 +1,4 @@
+import { TrieRouter } from 'hono/router/trie-router';
 import { may, type PermissionTable } from '../context/viewer.ts';
 import type { Gate, Method, Route } from './route.ts';
 import type { Screen } from './visit.ts';
@@ -54,4 +55,11 @@ export function hidden<T extends PermissionTable>(table: T, verb: keyof T & stri
     admits: (viewer) => may(viewer, table, verb),
     others: 'NOT_FOUND',
   };
+}
+
+/** Finds the GET route that answers a path, with its parameters still encoded. */
+export function routeFinder(routes: readonly Route[]): (path: string) => readonly [Route?, object?] {
+  const router = new TrieRouter<Route>();
+  for (const route of routes) if (route.method === 'GET') router.add('GET', route.path, route);
+  return (path) => router.match('GET', path)[0][0] ?? [];
 }

@@ -123,6 +123,10 @@ export interface SiteFrame {
   readonly previewPath?: string;
   readonly toolsOf?: (visit: Visit) => Promise<readonly MandateTools[]>;
   readonly publicPages?: readonly PublicPages[];
+  /** Those of these paths at which this reader finds no page. Callers use `followLinks`. */
+  readonly closedPages?:
+    | ((ctx: Ctx, reader: Viewer, paths: readonly string[]) => Promise<string[]>)
+    | undefined;
   /** Set on a signed-in person's working pages, which are drawn in the shell. */
   readonly menu?: WorkspaceMenu | undefined;
   /** Set on all the pages of one record, such as a dossier. */
@@ -165,6 +169,11 @@ export interface SiteFrame {
     visit: Visit,
     actors: readonly { readonly slug: string; readonly name: string }[],
   ) => Promise<readonly Publication[]>;
+  /** Renames the site that bore its territory's name. Answers the journal's entries. */
+  readonly renameSite?: (
+    tx: Tx,
+    territory: { readonly id: string; readonly before: string; readonly name: string },
+  ) => Promise<readonly { readonly event: string; readonly subject: string }[]>;
   /** Asks the office to confirm an applicant's address. Answers the journal's entries. */
   readonly requestOwnSite?: (
     tx: Tx,

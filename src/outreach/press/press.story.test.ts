@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { mainOrganisation } from '#people/public.ts';
 import { fundingWords } from '#register/observatory/dashboards/funding.messages.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { criteriaFields, publishCohort, writeRules } from '../../../test/harness/champions-steps.ts';
@@ -91,3 +92,13 @@ onPeople(
     assert.ok(body.includes('Alba,2000000,Total de l’année,'), body);
   },
 );
+
+onPeople('a site that bore its territory’s name is renamed with it', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const { id } = await mainOrganisation(world.ctx, 'territory');
+  await saveForm(lead, '/territoire/identite', { name: 'Zanzibar Tech' });
+  for (const name of ['Zanzibar Tech', 'Armor Tech'])
+    await saveForm(lead, '/mandats/organisation/nom', { organisation: id, name });
+  const { body } = await world.visitor().get('/territoire/presse');
+  assert.deepEqual([body.includes('Armor Tech'), body.includes('Zanzibar')], [true, false]);
+});

@@ -1,4 +1,5 @@
 import { keyWithContent, runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -8,6 +9,7 @@ import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { directoryPermissions, mayRename, peoplePermissions } from '../core/permissions.ts';
 import type { OrganisationKind } from '../core/roles.rules.ts';
 import type { PeopleTables } from '../core/tables.ts';
@@ -68,11 +70,10 @@ type ChangeOrganisationNameRefusal = Objection<'ORGANISATION_EXISTS' | 'ALREADY_
 
 /** Renames an organisation, unless it would pass for another of its kind. */
 export function changeOrganisationName(
-  ctx: Ctx,
-  viewer: Viewer,
+  { ctx, viewer, site }: Pick<Visit, 'ctx' | 'viewer' | 'site'>,
   { id, name }: { readonly id: string; readonly name: string },
   sent: Sent,
-): Promise<Result<null, ChangeOrganisationNameRefusal>> {
+): Promise<Result<unknown, ChangeOrganisationNameRefusal>> {
   if (!mayRename(viewer, id)) throw new Stop('NOT_FOUND');
   const event = {
     event: 'organisation.renamed',
@@ -80,10 +81,10 @@ export function changeOrganisationName(
     data: { name },
     topic: 'people/organisations',
   };
-  return runAction<null, ChangeOrganisationNameRefusal>(ctx, {
+  return runAction<readonly JournalEvent[], ChangeOrganisationNameRefusal>(ctx, {
     allowed: those(directoryPermissions, 'organisation.rename'),
     once: keyWithContent(sent),
-    events: event,
+    events: (others) => [event, ...others],
     work: async (tx) => {
       // Stored names may already repeat, so a lock stands in for a unique index.
       const all = await tx
@@ -99,7 +100,7 @@ export function changeOrganisationName(
       if (isNewName && all.some((one) => one.kind === kind && organisationSlug(one.name) === slug))
         return refuse({ field: 'name', code: 'ORGANISATION_EXISTS' });
       await renameOrganisation(tx, id, name, ctx.now());
-      return ok(null);
+      return ok((await site.renameSite?.(tx, { id, before, name })) ?? []);
     },
   });
 }

@@ -110,7 +110,7 @@ export const renameOrganisationForm: ActScreens = actScreens({
     const name = read.text('name', 200);
     if (organisationSlug(name) === '') read.object('name', 'NAME_MISSING');
     const given = read.result({ id, name });
-    const { ctx, viewer } = withMandate(visit, (one) => mayRename(one, id));
-    return given.ok ? changeOrganisationName(ctx, viewer, given.value, sent) : given;
+    const own = withMandate(visit, (one) => mayRename(one, id));
+    return given.ok ? changeOrganisationName(own, given.value, sent) : given;
   },
 });

@@ -208,13 +208,12 @@ async function readNews(
 /** With marks on the addresses that become cards. */
 async function readText(
   visit: Visit,
-  source: NewsSource | null,
+  source: NewsSource,
   values: DraftValues,
   event: InvitedEvent | null,
 ): Promise<{ text: Draft; cards: MailCard[]; links: DoubtfulLink[] }> {
   const { lang, site } = visit;
   const text = withReadyTranslation(linkingTo(site.publicUrl, draftOf(values, lang)), event, lang);
-  if (!source) return { text, cards: [], links: [] };
   const { main, other } = text;
   const bodies = other ? [main.body, other.body] : [main.body];
   const cards = await source.cards(visit, bodies.flatMap(loneAddresses));
@@ -302,7 +301,17 @@ export async function readMailing(
     query: open.draft ? selection.url.search : withoutDraft(selection.url.search),
     pause: await findPause(ctx),
   };
-  return withMessages(visit, state, addressees, isBulk ? sources.news : null);
+  return withMessages(visit, state, addressees, isBulk ? sources.news : deadLinksOnly(sources.news));
+}
+
+/** Mail to applicants or attendees has no cards, and may well speak of a past event. */
+function deadLinksOnly(source: NewsSource): NewsSource {
+  return {
+    ...source,
+    cards: async () => [],
+    doubtfulLinks: async (visit, urls) =>
+      (await source.doubtfulLinks(visit, urls)).filter(({ kind }) => kind === 'unpublished'),
+  };
 }
 
 type Composing = 'values' | 'isValid' | 'merged' | 'trial' | 'cards' | 'links' | 'ownAddress';
@@ -311,7 +320,7 @@ async function withMessages(
   visit: Visit,
   state: Omit<MailingState, Composing>,
   addressees: readonly Addressee[],
-  source: NewsSource | null,
+  source: NewsSource,
 ): Promise<MailingState> {
   const { ctx, lang } = visit;
   const { options, audience, reminderChoice } = state;

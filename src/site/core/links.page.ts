@@ -1,9 +1,10 @@
 import { DatabaseUnavailable } from '#kit/db/database-error.ts';
 import type { Route } from '#kit/http/route.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { typedLinks } from '#kit/ui/rich-text/typed-href.ts';
 import { linkWords } from './links.messages.ts';
 import { followLinks } from './links.queries.ts';
-import { addressesInMarkup, followInMarkup } from './links.rules.ts';
+import { addressesInMarkup, addressesInProse, followInMarkup } from './links.rules.ts';
 import { canEdit } from './scope.page.ts';
 import { siteState, territoryRead } from './site.queries.ts';
 
@@ -21,9 +22,12 @@ async function isTeam(visit: Visit): Promise<boolean> {
 
 async function checkedMarkup(visit: Visit, markup: string): Promise<string> {
   const addresses = addressesInMarkup(markup);
-  const follow = await followLinks(visit, addresses);
+  const typed = [...typedLinks(visit.request), ...addressesInProse(markup)];
+  const follow = await followLinks(visit, addresses, { typed });
   if (addresses.every((address) => follow(address) === address)) return markup;
-  if (!(await isTeam(visit))) return followInMarkup(markup, follow);
+  // A member keeps the links to what only members can read.
+  if (!(await isTeam(visit)))
+    return followInMarkup(markup, await followLinks(visit, addresses, { typed, reader: visit.viewer }));
   return draftLists.includes(visit.path)
     ? markup
     : followInMarkup(markup, follow, linkWords.notPublic[visit.lang]);

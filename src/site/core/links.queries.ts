@@ -5,12 +5,15 @@ import type { Said } from '#kit/base/i18n.ts';
 import { isOffered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Scope } from '#kit/context/scope.ts';
+import { nobody, type Viewer } from '#kit/context/viewer.ts';
+import { markdownHtml } from '#kit/formats/markdown.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { typedHref } from '#kit/ui/rich-text/typed-href.ts';
 import {
+  addressesInMarkup,
   addressesInText,
   type Follow,
-  followInMarkdown,
+  followInMarkup,
   ownPath,
   type SiteLink,
   siteLinkAt,
@@ -60,15 +63,28 @@ function targetOf(state: SiteState, targets: readonly Target[], link: SiteLink):
   return own.find((one) => one.slug === key) ?? own[0] ?? elsewhere.find((one) => one.slug === key);
 }
 
-/** The rule for these addresses, as they stand in a page. Any that is not a page's, a post's or an event's stays as it is. */
-export async function followLinks({ ctx, site }: Visit, addresses: readonly string[]): Promise<Follow> {
-  const linkAt = (address: string): SiteLink | null => siteLinkAt(ownPath(address, site.publicUrl) ?? '');
-  const keys = [...new Set(addresses.flatMap((address) => linkAt(address)?.key ?? []))];
-  if (keys.length === 0) return (address) => address;
-  const [state, targets] = [await siteState(ctx), await keptTargets(ctx, keys)];
+interface LinkReading {
+  /** By default, all. The program's own links are checked only if they lead to a page, a post or an event. */
+  readonly typed?: readonly string[];
+  /** By default, a visitor without an account. */
+  readonly reader?: Viewer;
+}
+
+/** The rule for these addresses, in a page, a feed or a mail. One of another site stays as it is. */
+export async function followLinks(
+  { ctx, site }: Visit,
+  addresses: readonly string[],
+  { typed = addresses, reader = nobody }: LinkReading = {},
+): Promise<Follow> {
+  const pathOf = (address: string): string => ownPath(address, site.publicUrl) ?? '';
+  const keys = [...new Set(addresses.flatMap((address) => siteLinkAt(pathOf(address))?.key ?? []))];
+  const others = [...new Set(typed.map(pathOf))].filter((path) => path && !siteLinkAt(path));
+  const closed = (await site.closedPages?.(ctx, reader, others)) ?? [];
+  const state = await siteState(ctx);
+  const targets = keys.length > 0 ? await keptTargets(ctx, keys) : [];
   return (address) => {
-    const link = linkAt(address);
-    if (!link) return address;
+    const link = siteLinkAt(pathOf(address));
+    if (!link) return closed.includes(pathOf(address)) ? null : address;
     const { section, key, document } = link;
     const target = targetOf(state, targets, link);
     if (!target?.isPublic || !isOffered(state, { path: `/${section}/${key}` })) return null;
@@ -77,18 +93,12 @@ export async function followLinks({ ctx, site }: Visit, addresses: readonly stri
   };
 }
 
-/** Markdown texts for a reader outside the site, such as a feed's. Only the links whose target has moved or gone change. */
-export async function withLinksChecked(visit: Visit, texts: readonly string[]): Promise<string[]> {
-  const follow = await followLinks(
-    visit,
-    texts.flatMap(addressesInText).map((one) => typedHref(visit, one)),
-  );
-  const followTyped: Follow = (typed) => {
-    const address = typedHref(visit, typed);
-    const present = follow(address);
-    return present === address ? typed : (present?.replace(/^\//, `${visit.site.publicUrl}/`) ?? null);
-  };
-  return texts.map((text) => followInMarkdown(text, followTyped));
+/** Markdown texts as HTML for a reader outside the site, such as a feed's. */
+export async function htmlWithLinksChecked(visit: Visit, texts: readonly string[]): Promise<string[]> {
+  const href = (typed: string): string => typedHref(visit, typed).replace(/^\//, `${visit.site.publicUrl}/`);
+  const markups = texts.map((text) => markdownHtml(text, { href }));
+  const follow = await followLinks(visit, markups.flatMap(addressesInMarkup));
+  return markups.map((markup) => followInMarkup(markup, follow));
 }
 
 /** A public text or menu that has a link. */

@@ -37,6 +37,11 @@ export function addressesInMarkup(markup: string): string[] {
   return [...markup.matchAll(/<a [^>]*?(?<![\w-])href="([^"]*)"/g)].map(([, address = '']) => address);
 }
 
+/** Those in the texts that people wrote in Markdown. */
+export function addressesInProse(markup: string): string[] {
+  return (markup.match(/<div class="prose".*?<\/div>/gs) ?? []).flatMap(addressesInMarkup);
+}
+
 /**
  * A link that leads nowhere becomes its text. A button, a menu's entry or a line that is only that link is left out.
  * With `mark`, for the team, it stays and shows those words.
@@ -52,15 +57,6 @@ export function followInMarkup(markup: string, follow: Follow, mark?: string): s
     if (mark) return link(address, ` data-not-public="${mark}"`);
     if (open && close && !content.includes('<img')) return '';
     return open + (/class="button\b/.test(before + after) ? '' : content) + close;
-  });
-}
-
-const markdownLink = /\[([^[\]\n]+)\]\(([^\s()]+)\)/g;
-
-export function followInMarkdown(text: string, follow: Follow): string {
-  return text.replace(markdownLink, (_, label, address) => {
-    const present = follow(address);
-    return present === null ? label : `[${label}](${present})`;
   });
 }
 

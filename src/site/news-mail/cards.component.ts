@@ -2,12 +2,13 @@
 import { eventIn, findEventAt, picturePath, publicPlace, whenAndZone } from '#events/public.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { present } from '#kit/base/result.ts';
-import { hasArea } from '#kit/context/areas.ts';
+import { isOffered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { splitScope } from '#kit/context/scope.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { MailCard } from '#kit/formats/mail-cards.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import {
   type DoubtfulLink,
   findScope,
@@ -23,6 +24,7 @@ import {
   remarkText,
   sentenceOf,
 } from '#register/public.ts';
+import { followLinks } from '../core/links.queries.ts';
 import { senderLookOf } from '../core/mail-look.queries.ts';
 import { isRoot, sitePath, siteState } from '../core/site.queries.ts';
 import { imagePath } from '../posts/content.component.tsx';
@@ -93,8 +95,6 @@ interface OwnLink {
   readonly url: string;
   readonly section: keyof typeof cardReaders;
   readonly key: string;
-  /** False while posts, or events, are switched off. */
-  readonly isOffered: boolean;
 }
 
 /** Those of this instance's addresses that have the form of a post's, an event's or a finding's in `ctx.territory`. */
@@ -106,19 +106,17 @@ async function ownLinks(ctx: Ctx, urls: readonly string[]): Promise<OwnLink[]> {
     const { slug, path } = splitScope(new URL(url).pathname.replace(/^\/en(?=\/)/, ''));
     const [, name, key = ''] = /^\/(actualites|agenda|territoire\/constats)\/([\w-]+)$/.exec(path) ?? [];
     const isOwn = slug === null ? isRoot(state, territory) : slug === territory.slug;
-    if (!name || !isOwn) return [];
-    const section = name as OwnLink['section'];
-    const isOffered =
-      section === 'territoire/constats' || hasArea(state, section === 'agenda' ? 'events' : 'posts');
-    return { url, section, key, isOffered };
+    return name && isOwn && isOffered(state, { path })
+      ? { url, section: name as OwnLink['section'], key }
+      : [];
   });
 }
 
 /** For those of this instance's addresses that lead to a published post, event or finding of `ctx.territory`. */
 export async function readCards(ctx: Ctx, urls: readonly string[]): Promise<MailCard[]> {
   const cards: MailCard[] = [];
-  for (const { url, section, key, isOffered } of await ownLinks(ctx, urls)) {
-    const card = isOffered && (await cardReaders[section](ctx, key));
+  for (const { url, section, key } of await ownLinks(ctx, urls)) {
+    const card = await cardReaders[section](ctx, key);
     if (!card) continue;
     const path = card.picture && sitePath(await siteState(ctx), ctx.territory, card.picture.path);
     cards.push({ ...card, picture: card.picture && path ? { ...card.picture, path } : null, url });
@@ -126,26 +124,24 @@ export async function readCards(ctx: Ctx, urls: readonly string[]): Promise<Mail
   return cards;
 }
 
-async function doubtAbout(
-  ctx: Ctx,
-  { section, key, isOffered }: OwnLink,
-): Promise<Omit<DoubtfulLink, 'url'> | null> {
-  const unpublished = { kind: 'unpublished', title: null } as const;
-  if (!isOffered) return unpublished;
-  if (section !== 'agenda') return (await cardReaders[section](ctx, key)) ? null : unpublished;
-  const event = await findEventAt(ctx, key);
-  if (!event) return unpublished;
+/** What may disappoint the reader of a public event's page. */
+async function doubtAbout(ctx: Ctx, { section, key, url }: OwnLink): Promise<DoubtfulLink | null> {
+  const event = section === 'agenda' && (await findEventAt(ctx, key));
+  if (!event) return null;
   const { title, state } = event;
-  if (state !== 'published') return { kind: state === 'cancelled' ? 'cancelled' : 'unpublished', title };
-  if (event.startsAt <= ctx.now()) return { kind: 'past', title };
-  return event.membersOnly ? { kind: 'membersOnly', title } : null;
+  if (state === 'cancelled') return { url, kind: 'cancelled', title };
+  if (event.startsAt <= ctx.now()) return { url, kind: 'past', title };
+  return event.membersOnly ? { url, kind: 'membersOnly', title } : null;
 }
 
-export async function readDoubtfulLinks(ctx: Ctx, urls: readonly string[]): Promise<DoubtfulLink[]> {
-  const links: DoubtfulLink[] = [];
-  for (const link of await ownLinks(ctx, urls)) {
-    const doubt = await doubtAbout(ctx, link);
-    if (doubt) links.push({ ...doubt, url: link.url });
+export async function readDoubtfulLinks(visit: Visit, urls: readonly string[]): Promise<DoubtfulLink[]> {
+  const follow = await followLinks(visit, urls);
+  const links: DoubtfulLink[] = urls
+    .filter((url) => follow(url) === null)
+    .map((url) => ({ url, kind: 'unpublished', title: null }));
+  for (const link of await ownLinks(visit.ctx, urls.filter(follow))) {
+    const doubt = await doubtAbout(visit.ctx, link);
+    if (doubt) links.push(doubt);
   }
   return links;
 }

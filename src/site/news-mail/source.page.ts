@@ -54,7 +54,7 @@ export const siteNews: NewsSource = {
     };
     return { fr: written('fr'), en: written('en') };
   },
-  doubtfulLinks: ({ ctx }, urls) => readDoubtfulLinks(ctx, urls),
+  doubtfulLinks: readDoubtfulLinks,
   cards: ({ ctx, site }, urls) =>
     readCards(
       ctx,

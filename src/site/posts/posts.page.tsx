@@ -9,7 +9,6 @@ import { newPhotoField, photoLimits } from '#kit/fields/image-fields.ts';
 import { imageRefusals } from '#kit/files/images.ts';
 import { storePhoto } from '#kit/files/stored-image.ts';
 import { atomFeed } from '#kit/formats/atom-feed.ts';
-import { withoutLiteralMarks } from '#kit/formats/plain-text.ts';
 import { toSyntax2 } from '#kit/formats/rich-text.ts';
 import type { ActPage, ActScreens } from '#kit/forms/act-screens.tsx';
 import { publishButtons } from '#kit/forms/publish-buttons.ts';
@@ -28,7 +27,7 @@ import { requireEditor } from '../core/editor.actions.ts';
 import { editorWords } from '../core/editor.messages.ts';
 import { dateField, urlField, versionField } from '../core/fields.component.ts';
 import { LinksTo } from '../core/links.component.tsx';
-import { withLinksChecked } from '../core/links.queries.ts';
+import { htmlWithLinksChecked } from '../core/links.queries.ts';
 import { postTextMax } from '../core/page.rules.ts';
 import { postVerb } from '../core/permissions.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
@@ -228,9 +227,9 @@ export const showFeed: Screen = async (visit) => {
   const w = inLang(siteWords, visit.lang);
   const posts = await listPosts(visit.ctx, { limit: 100 });
   const absolute = (path: string) => visit.site.publicUrl + visit.href(path);
-  const texts = await withLinksChecked(
+  const texts = await htmlWithLinksChecked(
     visit,
-    posts.map((post) => linkedBody(post, absolute)?.[visit.lang] ?? post.typedBody[visit.lang]),
+    posts.map((post) => linkedBody(post, absolute)?.[visit.lang] ?? post.body[visit.lang]),
   );
   const body = atomFeed({
     lang: visit.lang,
@@ -243,7 +242,8 @@ export const showFeed: Screen = async (visit) => {
       id: post.id,
       address: absolute(`/actualites/${post.slug}`),
       title: post.title[visit.lang],
-      text: withoutLiteralMarks(texts[rank] ?? ''),
+      text: texts[rank] ?? '',
+      isHtml: true,
       published: post.publishedAt,
       updated: updatedAt(post),
     })),

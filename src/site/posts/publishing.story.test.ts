@@ -110,7 +110,7 @@ onPeople('a post shows its tables and pictures, and a text of a program keeps it
   assert.equal((await world.visitor().raw(`/actualites/bilan/images/${unused.id}`)).status, 404);
   const [record] = await api.all('/posts');
   for (const text of [record.body.fr, (await world.visitor().get('/actualites.atom')).body])
-    assert.ok(text.includes(`${address})`) && text.includes('120') && !text.includes('image:'), text);
+    assert.ok(text.includes(address) && text.includes('120') && !text.includes('image:'), text);
   await api.done('PATCH', `/posts/${record.id}`, { title: { fr: 'Bilan 2026' }, body: record.body });
   assert.deepEqual(await shown('bilan'), [address, 'Santé', '120']);
 

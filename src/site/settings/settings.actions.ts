@@ -13,7 +13,7 @@ import { mediaTypes } from '#kit/files/file-types.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
 import type { Fault } from '#kit/http/form.ts';
 import { those } from '#kit/http/route-line.ts';
-import { findMandate, findOrganisation } from '#people/public.ts';
+import { findMandate, findOrganisation, mainOrganisation } from '#people/public.ts';
 import { enterOrganisation, entrustMandate, renameOrganisation } from '#people/writes.ts';
 import { requireEditor } from '../core/editor.actions.ts';
 import type { Identity, Logo } from '../core/identity.rules.ts';
@@ -165,6 +165,22 @@ export async function saveIdentity(
       return ok(events);
     },
   });
+}
+
+/** The reverse: a site that bore its territory's name takes the new one. */
+export async function renameSite(
+  tx: Tx,
+  { id, before, name }: { readonly id: string; readonly before: string; readonly name: string },
+): Promise<JournalEvent[]> {
+  const isMain = (await mainOrganisation({ db: readOnly(tx) }, 'territory'))?.id === id;
+  const { rows } = await sql<{ owner: string | null; content: Identity }>`
+    select territory_id as owner, content from site.identity
+    where content ->> 'name' = ${before} and (territory_id = ${id} or (territory_id is null and ${isMain})) for update`.execute(
+    tx,
+  );
+  const events: JournalEvent[] = [];
+  for (const { owner, content } of rows) events.push(await storeIdentity(tx, owner, { ...content, name }));
+  return events;
 }
 
 export async function storeIdentity(

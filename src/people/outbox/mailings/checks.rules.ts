@@ -30,19 +30,17 @@ export function foreignTags(markdown: string): string[] {
   return [...new Set(foreignTagPatterns.flatMap((pattern) => text.match(pattern) ?? []))];
 }
 
-/** The address of one of the site's posts or events. `unpublished` leads nowhere. */
+/** An address of the site. `unpublished` leads nowhere. */
 export interface DoubtfulLink {
   readonly url: string;
   readonly kind: 'unpublished' | 'cancelled' | 'past' | 'membersOnly';
   readonly title: string | null;
 }
 
-const linksCheckedMax = 100;
-
 /** The addresses of this site in a text, alone on their line or not. */
 export function linksTo(publicUrl: string, markdown: string): string[] {
   const urls = markdown.replace(/\\([-_.])/g, '$1').match(/https?:\/\/[\w.:/%-]*\w/g) ?? [];
-  return [...new Set(urls.filter((url) => url.startsWith(`${publicUrl}/`)))].slice(0, linksCheckedMax);
+  return [...new Set(urls.filter((url) => url.startsWith(`${publicUrl}/`)))];
 }
 
 function linkKey({ url, kind }: DoubtfulLink): string {

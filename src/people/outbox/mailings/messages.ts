@@ -121,8 +121,8 @@ export const holdWords: Readonly<Record<Hold, Said>> = {
     en: 'Its author no longer has the role needed to send it.',
   },
   links: {
-    fr: 'Une actualité ou un événement qu’il cite n’est pas publié, ou a changé.',
-    en: 'A post or an event that it links to is not published, or has changed.',
+    fr: 'Une page qu’il cite n’est pas publiée, ou a changé.',
+    en: 'A page that it links to is not published, or has changed.',
   },
   recipients: {
     fr: 'Sa liste a changé : il n’a plus de destinataire, une ligne cochée a été fusionnée ou supprimée, une valeur manque, ou un courriel de même objet est parti.',
