@@ -68,6 +68,7 @@ export const slowFiles: readonly string[] = [
   'test/upgrade/7153cd828-',
   'test/upgrade/dca61ab00-',
   'test/upgrade/c2007be21-',
+  'test/upgrade/88e26ce64-',
   'test/upgrade/texts.test.ts',
   'test/journey/',
   'test/browser/claim.test.ts',

@@ -20,7 +20,8 @@ import { otherSteps } from './other-steps.ts';
 import { dump, fixture, readSnapshot, select } from './snapshot.ts';
 import { collected, type Story } from './stand-ins.ts';
 
-const [previous, release] = ['c2007be21', '88e26ce64'];
+const previous = '88e26ce64';
+const release = 'b9f855037';
 
 /**
  * Story files under src/ or in test/stories/, and after `#` the rank of one story. With `!`, it must pass, and is kept whole.
@@ -28,13 +29,11 @@ const [previous, release] = ['c2007be21', '88e26ce64'];
  */
 const storiesOf = {
   example: '',
-  'people-1': 'other-steps#2! other-steps#8!',
-  'people-2': `other-steps#3! other-steps#4! other-steps#5! other-steps#6! other-steps#7!
-    site/posts/publishing#1 site/posts/publishing#2 site/posts/publishing#3`,
-  'people-3': 'other-steps#1!',
-  'people-4': 'outreach/missions/merge/merge#1',
-  'people-5': 'outreach/missions/merge/merge#4',
-  'people-6': 'label/import/import#11',
+  'people-1': 'other-steps#1! other-steps#5! funding/in-kind/in-kind#4!',
+  'people-2': 'other-steps#2! other-steps#3! other-steps#4! site/links#2!',
+  'people-3': 'other-steps#6! other-steps#7!',
+  'people-4':
+    'funding/de-minimis/undertaking#5 register/imports/no-guess#5 people/outbox/mailings/leaving#2!',
 };
 
 export type StoryInstance = keyof typeof storiesOf;

@@ -13,6 +13,8 @@ const releases = [
   { previous: '7153cd828', latest: 'dca61ab00', filledByMigration: [] },
   { previous: 'dca61ab00', latest: 'c2007be21', filledByMigration: [] },
   { previous: 'c2007be21', latest: '88e26ce64', filledByMigration: [] },
+  // Only an upgrade writes that column, for what an earlier release had published by mistake.
+  { previous: '88e26ce64', latest: 'b9f855037', filledByMigration: ['register.hidden_item.hidden_at'] },
 ];
 
 for (const { previous, latest, filledByMigration } of releases)

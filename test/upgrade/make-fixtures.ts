@@ -29,7 +29,7 @@ import { dump, filesIn, type Snapshot, select, type Table, writeSnapshot } from 
 type Instance = 'own' | StoryInstance;
 
 /** Their stories create their own people, so only the public reads them. */
-const startEmpty: readonly Instance[] = ['people-3', 'people-4', 'people-5', 'people-6'];
+const startEmpty: readonly Instance[] = [];
 
 const publicPaths =
   `/acteurs /acteurs.csv /acteurs.json /relations.csv /acteurs/chiffres.csv /actualites /chiffres /chiffres.csv /sources
@@ -158,7 +158,7 @@ async function make(instance: Instance, dataFolder: string): Promise<Snapshot> {
     const checkpoint = await visitor().raw('/journal/point-de-controle.json');
     assert.equal(checkpoint.status, 200);
     return {
-      format: 10,
+      format: 11,
       content,
       takenAt: parts.now().toISOString(),
       // Again, since opening a personal link is recorded.

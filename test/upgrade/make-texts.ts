@@ -29,6 +29,7 @@ const steps = [
   { release: 'dca61ab00', from: '7153cd828-texts', day: '2026-12-08', question: null, format: 8 },
   { release: 'c2007be21', from: 'dca61ab00-texts', day: '2026-12-09', question: null, format: 9 },
   { release: '88e26ce64', from: 'c2007be21-texts', day: '2026-12-10', question: null, format: 10 },
+  { release: 'b9f855037', from: '88e26ce64-texts', day: '2026-12-11', question: null, format: 11 },
 ] as const;
 
 const [release = '', dataFolder = ''] = process.argv.slice(2);

@@ -1,27 +1,33 @@
 // Steps for the records that no story leaves on a shared instance. Runs in a checkout of the released version.
 import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { callVote, requestBallot } from '#council/votes/call.actions.ts';
+import type { Said } from '#kit/base/i18n.ts';
 import { mailingsPath } from '#kit/lists/list.ts';
+import { externalCallsPath } from '#label/candidatures/navigation.component.tsx';
+import { slideWords } from '#label/council-note/slides/messages.ts';
+import { externalWords } from '#label/external/messages.ts';
 import { mailingWords } from '#people/outbox/mailing.messages.ts';
 import { historyWords, writingWords } from '#people/outbox/mailings/messages.ts';
 import { memberWords } from '#register/community/memberships/messages.ts';
 import { membersPath } from '#register/community/memberships/rules.ts';
 import { personPaths } from '#register/directory/persons/rules.ts';
+import { comparisonPath } from '#register/observatory/benchmark/comparison.rules.ts';
+import { comparisonWords } from '#register/observatory/benchmark/page.messages.ts';
+import { findingsPath } from '#register/observatory/findings/kept.rules.ts';
+import { inBoth } from '#register/observatory/findings/model/finding.rules.ts';
+import { proposedFindings } from '#register/observatory/findings/proposals.queries.ts';
+import { saveForm } from '../harness/actor-steps.ts';
 import { apiAs } from '../harness/api-client.ts';
-import { publishEvent } from '../harness/community-steps.ts';
-import { addFact } from '../harness/fact-steps.ts';
+import { writeAnswer } from '../harness/dossier-steps.ts';
 import { fileRehearsal } from '../harness/filed-candidature.ts';
-import { confirmImport, judgeList, someSource } from '../harness/import-steps.ts';
 import { storeIssuedDocuments } from '../harness/issued-files.ts';
 import { inviteLetter, rehearsal, signLetter } from '../harness/letter-steps.ts';
-import { addCompany, bookMeeting, fundPavilion, lisbon } from '../harness/mission-steps.ts';
-import { missionPlan } from '../harness/place-steps.ts';
-import { playedSitting } from '../harness/played-sitting.ts';
-import {
-  chooseOwnFigures,
-  chooseSelectedFigures,
-  twoCompanies,
-  waitAMinute,
-} from '../harness/publishing-steps.ts';
+import { importPublicList } from '../harness/national-list.ts';
+import { councilViewer } from '../harness/open-vote.ts';
+import { castBallots, playedSitting } from '../harness/played-sitting.ts';
+import { waitAMinute } from '../harness/publishing-steps.ts';
 import { runTask } from '../harness/scheduler.ts';
 import { deliveredMail } from '../harness/sent-mail.ts';
 import { storedRow } from '../harness/stored.ts';
@@ -31,21 +37,8 @@ import { rowsOf, save } from '../harness/table-steps.ts';
 import type { Visitor } from '../harness/visitor.ts';
 import type { Wording } from '../harness/wording.ts';
 import type { World } from '../harness/world.ts';
+import { resubmit } from './resubmit.ts';
 import type { Story } from './stand-ins.ts';
-
-/** A funded mission, with a request for a meeting, is merged into one without funding. */
-async function mergeMissions(world: World): Promise<void> {
-  const { office, holder, awardId, ids } = await fundPavilion(world);
-  const post = async (who: Visitor, path: string, fields: Record<string, string>) =>
-    (await who.post(path, fields)).withStatus(200);
-  await post(office, '/international/nouvelle-mission', { ...missionPlan, tie: awardId });
-  const slug = await addCompany(world, holder, 'Libra', 'contact@libra.invalid');
-  await post(holder, `${lisbon}/ajout`, { actor: 'Libra' });
-  await bookMeeting(world, slug);
-  const plan = { ...missionPlan, nameFr: 'Pavillon commun', tie: ids.get('armor') ?? '' };
-  const { path } = await post(holder, '/international/nouvelle-mission', plan);
-  await post(holder, `${path}/fusion`, { other: lisbon.split('/').at(-1) ?? '' });
-}
 
 async function fileWithReceipt(world: World): Promise<void> {
   const { link } = await inviteLetter(world);
@@ -82,6 +75,8 @@ async function recordDues(world: World): Promise<void> {
   await issueReceipt(inTwoSteps);
   waitAMinute(world);
   await api.done('PATCH', inTwoSteps.replace(membersPath, '/memberships'), { paid: true, notify: false });
+  const refund = { cents: 4000, paidOn: '2026-11-23', paymentMethod: 'Virement' };
+  await api.done('PATCH', inTwoSteps.replace(membersPath, '/memberships'), { refund });
   await add('Fauvel', { duesCents: null, paid: true });
   await add('Gardel', { partPaidCents: 12_050 });
   const orders = [
@@ -117,55 +112,6 @@ async function importPeople(world: World): Promise<void> {
   });
 }
 
-async function defineIndicator(team: Visitor, nameFr: string, measure: string): Promise<void> {
-  const texts = { nameFr, definitionFr: 'Selon l’enquête.', countedFr: 'Tous les sites.', unitFr: 'unités' };
-  const fields = { ...someSource, ...texts, measure, kind: 'over_year' };
-  (await team.post('/acteurs/indicateurs/nouveau', fields)).withStatus(200);
-}
-
-/** Orvalys hides its own figures. The team hides those of Talvenor and of Abrelo, and one of Mirvale. Gravix hides nothing. */
-async function hideFigures(world: World): Promise<void> {
-  const { a, b } = await twoCompanies(world);
-  const { team } = a;
-  const fact = async (slug: string, type: string, date: string, value: string, confidential = '') =>
-    (await addFact(team, slug, type, { date, value, confidential })).withStatus(200);
-  const figure = async (slug: string, indicator: string, value: string, visibility = 'public') => {
-    const fields = { ...someSource, indicator, period: '2025', value, visibility };
-    (await team.post(`/acteurs/${slug}/chiffres/nouveau`, fields)).withStatus(200);
-  };
-  for (const name of ['Salariés permanents', 'Employés', 'Brevets'])
-    await defineIndicator(team, name, 'number');
-  await defineIndicator(team, 'Budget de recherche', 'money');
-  const list =
-    'Nom;Site;Effectif 2025;CA 2025\nAbrelo;abrelo.example;101;8101000\nMirvale;mirvale.example;125;\nGravix;gravix.example;131;';
-  (await confirmImport(team, await judgeList(team, list))).withStatus(200);
-
-  for (const [{ slug }, start] of [
-    [a, '31'],
-    [b, '41'],
-  ] as const) {
-    await fact(slug, 'headcount', '2025', `${start}3`);
-    await fact(slug, 'turnover', '2025', `${start}30000`);
-    await fact(slug, 'round', '2025-03-10', `${start}00000`);
-    await figure(slug, 'salaries-permanents', `${start}3`);
-    await figure(slug, 'employes', `${start}3`);
-    await figure(slug, 'brevets', start);
-  }
-  waitAMinute(world);
-  for (const group of ['headcount', 'accounts', 'funding']) await chooseOwnFigures(a, group, 'confidential');
-  for (const group of ['headcount', 'funding']) await chooseSelectedFigures(b, group, 'confidential');
-  const { rank } = await storedRow(world, 'register.actor', { name: 'Abrelo' });
-  await chooseSelectedFigures({ ...b, rank: Number(rank) }, 'headcount', 'confidential');
-  waitAMinute(world);
-  await fact(b.slug, 'headcount', '2023', '403');
-  await fact(b.slug, 'valuation', '2024', '41500000', 'yes');
-  await fact('mirvale', 'round', '2025-03-10', '10100000', 'yes');
-  await fact('mirvale', 'round', '2023-06-01', '900000');
-  await figure('mirvale', 'salaries-permanents', '122', 'confidential');
-  await figure('mirvale', 'budget-de-recherche', '125000', 'confidential');
-  await figure('gravix', 'salaries-permanents', '130');
-}
-
 /** One mailing is sent, one is paused after its first message, one is scheduled and one is a draft. */
 async function writeMailings(world: World): Promise<void> {
   const team = await world.enter('mandate/territory-lead');
@@ -184,16 +130,7 @@ async function writeMailings(world: World): Promise<void> {
   await write('Brouillon de lettre', writingWords.saveDraft);
 }
 
-async function importTicketsTwice(world: World): Promise<void> {
-  const team = await world.enter('mandate/territory-lead');
-  const id = await publishEvent(team, { titleEn: 'Startup coffee', descriptionEn: 'Come and meet us.' });
-  const lines = ['Prénom;Nom;Email', 'Ada;Fictive;ada@billets.example'];
-  await importFile(team, `/territoire/evenements/${id}/import`, lines);
-  waitAMinute(world);
-  await importFile(team, `/territoire/evenements/${id}/import`, [...lines, 'Bob;Fictif;bob@billets.example']);
-}
-
-/** Each ballot is stored by a transaction of its own, in the order of the seats. */
+/** The vote on item 1 is counted. The one on item 2 stays open: seats 1 to 7 voted for, then seats 8 to 12 against. */
 async function voteInSecret(world: World): Promise<void> {
   const play = playedSitting(world);
   await play.arrive(1, 70);
@@ -204,17 +141,75 @@ async function voteInSecret(world: World): Promise<void> {
     { seats: seats.slice(0, 24), choice: 'for' },
     { seats: seats.slice(24), choice: 'against' },
   ]);
+  await play.openItem(2);
+  const item = { slug: play.slug, rank: 2 };
+  const clerk = councilViewer('council-secretariat', 'council_secretariat');
+  const president = councilViewer('council-president', 'council_president', 1);
+  assert.ok(
+    (await requestBallot(world.ctx, clerk, { ...item, seats, wanted: 'secret', once: randomUUID() })).ok,
+  );
+  assert.ok((await callVote(world.ctx, president, { ...item, mode: 'secret', once: randomUUID() })).ok);
+  for (const seat of seats.slice(0, 12)) await castBallots(world, 2, [seat], seat <= 7 ? 'for' : 'against');
+}
+
+/** Rennes Métropole cites a national list, chooses its peers, keeps every finding and rewords three. */
+async function keepFindings(world: World): Promise<void> {
+  const lead = await world.enter('mandate/territory-lead');
+  await saveForm(lead, '/territoire/perimetre/modifier', { perimeter: '243500139' });
+  await importPublicList(lead, readFileSync(new URL('national-list.csv', import.meta.url), 'utf8'));
+  const peers = (await lead.get(comparisonPath)).form(comparisonWords.savePeers);
+  (await lead.send(peers, { peers: 'Nantes\nLille' })).withStatus(200);
+  const proposals = (await proposedFindings(world.ctx)).filter((one) => one.isPublishable);
+  for (const { key } of proposals)
+    (await lead.post(findingsPath, { act: 'keep', finding: key, once: randomUUID() })).withStatus(200);
+  const reword = async (start: string, sentence: Said): Promise<void> => {
+    const { key, values } = proposals.find((one) => one.key.startsWith(start)) ?? assert.fail(start);
+    const typed = inBoth((lang) => sentence[lang].replace(/\{(\w+)\}/g, (_, name) => values[name][lang]));
+    const fields = { act: 'reword', finding: key, ...typed, once: randomUUID() };
+    (await lead.post(findingsPath, fields)).withStatus(200);
+  };
+  await reword('rank-funds', { fr: 'Rennes a levé {figure}', en: 'Rennes raised {figure}' });
+  await reword('champions-funds', {
+    fr: 'Nos {count} pépites ont levé {amount} sur {total}',
+    en: 'Our {count} gems raised {amount} out of {total}',
+  });
+  await reword('champions-jobs', {
+    fr: 'Nos {count} premiers employeurs, présents dans {count} pays, réunissent {share} des emplois',
+    en: 'Our {count} largest employers, present in {count} countries, have {share} of the jobs',
+  });
+}
+
+/** An external dossier's talk gets a slide of the team's, and notes on each finding. */
+async function arrangeTalk(world: World): Promise<void> {
+  const lead = await world.enter('mandate/territory-lead');
+  const opening = (await lead.get(`${externalCallsPath}/nouveau`)).form(externalWords.create);
+  const { path } = await lead.send(opening, {
+    title: 'Brume',
+    callName: 'Industrie',
+    questions: 'Principes ?',
+  });
+  await writeAnswer(lead, path.replace(/\/dossier$/, ''), 'principes', 'Une halle.\n\n- Un **four**');
+  const adding = (await lead.get(`${path}/presentation/ajout`)).form(slideWords.save);
+  const talk = await lead.send(adding, {
+    title: 'Trois usines ouvrent',
+    'figures-1-value': '3',
+    'figures-1-label': 'usines en 2027',
+    text: 'La première est à Bruz.',
+    source: 'Comité, 2026',
+    minutes: '4',
+  });
+  for (const link of talk.withStatus(200).root.querySelectorAll('a[href*="cle="]'))
+    await resubmit(lead, link.getAttribute('href') ?? '', 'notes', { notes: 'À dire lentement.' });
 }
 
 const steps: Readonly<Record<string, Story['work']>> = {
-  'missions are merged': mergeMissions,
   'the rehearsal is filed with letters, and gets its receipt': fileWithReceipt,
   'dues are recorded, and get their receipts': recordDues,
   'files of people are imported': importPeople,
   'mailings are written': writeMailings,
-  'the team and a company hide figures': hideFigures,
-  'two files give the same ticket': importTicketsTwice,
   'the council votes in secret': voteInSecret,
+  'findings of a national list are kept': keepFindings,
+  'a talk is arranged': arrangeTalk,
 };
 
 export const otherSteps: readonly Story[] = Object.entries(steps).map(([name, work]) => ({ name, work }));

@@ -17,7 +17,7 @@ export interface Table {
 /** All that a released version stored for one instance, and what it answered from it. */
 export interface Snapshot {
   /** Absent in format 1, which has no seals, checkpoint or backup. */
-  readonly format?: 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10;
+  readonly format?: 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11;
   readonly content: 'example' | 'own';
   readonly takenAt: string;
   readonly postgres: string;

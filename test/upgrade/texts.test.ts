@@ -29,6 +29,7 @@ const markdownReleases = [
   'dca61ab00',
   'c2007be21',
   '88e26ce64',
+  'b9f855037',
 ];
 const firstLine = 'Calcul : 2*3*4 et 5*6, _brut_ et **sans gras**';
 
@@ -142,7 +143,8 @@ async function assertTextsKept(world: World, snapshot: Snapshot): Promise<void> 
   // Since 0.7, the form's first button saved the post as a draft: it must stay out of the feed.
   const posts = texts.filter(
     (one) =>
-      one.kind === 'post' && !['7153cd828', 'dca61ab00', 'c2007be21', '88e26ce64'].includes(one.release),
+      one.kind === 'post' &&
+      !['7153cd828', 'dca61ab00', 'c2007be21', '88e26ce64', 'b9f855037'].includes(one.release),
   );
   await assertExcerpts(world.visitor(), posts);
 

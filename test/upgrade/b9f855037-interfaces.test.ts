@@ -7,25 +7,16 @@ import { filesFolder } from '../harness/files-folder.ts';
 import { openInThread } from '../harness/test-database.ts';
 import { losses } from './answers.ts';
 import { ApiWriter, readApiWrites } from './api/writes.ts';
-import {
-  type Layout,
-  layoutBreaks,
-  layoutOf,
-  type RecordedExports,
-  resultDefinitions,
-} from './exports/layout.ts';
+import { layoutBreaks, layoutOf, type RecordedExports, resultDefinitions } from './exports/layout.ts';
 import { rewordedExports } from './exports/rewording.ts';
 import { type Instance, onInstance } from './instance.ts';
 import { fixture, readSnapshot } from './snapshot.ts';
 import { releasedTables } from './upgraded.ts';
 
-const release = '88e26ce64';
+const release = 'b9f855037';
 
 /** The differences for which CHANGELOG.md gives an upgrade step. */
-const announced: readonly RegExp[] = [
-  /^\/acteurs\/chiffres\.json \.indicators has /,
-  /^(\/en)?\/acteurs\/comparaison\.csv\S* is no longer a file$/,
-];
+const announced: readonly RegExp[] = [];
 
 async function assertNoBreak(find: (instance: Instance) => Promise<string[]>): Promise<void> {
   const snapshot = readSnapshot(fixture(`${release}-example.json.br`));
@@ -39,14 +30,6 @@ async function assertNoBreak(find: (instance: Instance) => Promise<string[]>): P
   });
 }
 
-/** These two files had one of their columns twice, under two headings. */
-function withoutRepeatedColumn({ path, layout }: RecordedExports['files'][number]): Layout {
-  const { columns } = layout;
-  if (!columns || !/\/(demandes|reponses)\.\w+(\?|$)/.test(path)) return layout;
-  const repeated = ['Type d’acteur', 'Modifications de la fiche', 'Profile changes'];
-  return { ...layout, columns: columns.filter((one) => !repeated.includes(one)) };
-}
-
 test('columns and keyed figures keep their place, figures their definition, and no file follows a page’s wording', () =>
   assertNoBreak(async (instance) => {
     const { files, definitions }: RecordedExports = JSON.parse(
@@ -56,7 +39,7 @@ test('columns and keyed figures keep their place, figures their definition, and 
     const breaks = layoutBreaks(definitions, resultDefinitions());
     for (const file of files) {
       const today = await layoutOf(await instance.get(file));
-      const own = today ? layoutBreaks(withoutRepeatedColumn(file), today) : ['is no longer a file'];
+      const own = today ? layoutBreaks(file.layout, today) : ['is no longer a file'];
       breaks.push(...own.map((one) => `${file.path} ${one}`));
     }
     return [...breaks, ...(await rewordedExports(instance, files))];

@@ -1,0 +1,3 @@
+import { testDocuments } from './documents/check.ts';
+
+testDocuments('b9f855037');
