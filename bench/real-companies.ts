@@ -22,7 +22,7 @@ export async function importRealRows(
   const lineOf = (cells: readonly string[]): string =>
     cells.map((cell) => `"${cell.replaceAll('"', '""')}"`).join(',');
   const text = [headings, ...rows.slice(from, from + count)].map(lineOf).join('\n');
-  const answers = { year: '2025', outside: 'keep', noTown: 'local', replaces: 'none' };
+  const answers = { year: '2025', outside: 'keep', noTown: 'local', replaces: 'none', smallRounds: 'keep' };
   await importList(lead, { text, file: `startups-${from}.csv`, answers });
 }
 

@@ -24,7 +24,13 @@ export interface RealList extends Layout {
 }
 
 const layouts: readonly Layout[] = [
-  { file: 'df_french_tech.csv', name: 'nom', town: 'adresse', sector: 'field', answers: { year: '2025' } },
+  {
+    file: 'df_french_tech.csv',
+    name: 'nom',
+    town: 'adresse',
+    sector: 'field',
+    answers: { year: '2025', smallRounds: 'keep' },
+  },
   { file: 'startup_pepites_category_website.csv', name: 'title', town: 'address', sector: 'category' },
   { file: 'partners_viva_tech.csv', name: 'name', town: 'city', sector: 'Field_1' },
   { file: 'exposantsFRCES2025.csv', name: 'Nom', town: 'Adresse', sector: 'Catégories' },

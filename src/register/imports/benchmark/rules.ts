@@ -1,4 +1,5 @@
 // Gives the companies of a national file their funds, and counts them.
+import { withPauses } from '#kit/base/sequence.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
 import { TemporaryFile } from '#kit/files/temporary-file.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
@@ -18,6 +19,7 @@ import {
 import { listedAmounts } from '#register/observatory/benchmark/hidden.rules.ts';
 import { raisedCode } from '../column-values.rules.ts';
 import { type FactsDraft, readFileFacts } from '../facts/read-rows.rules.ts';
+import { defaultKindOf } from '../kinds/default-kind.rules.ts';
 import type { ImportTerms } from '../plan-import.rules.ts';
 import {
   companiesOfFile,
@@ -74,7 +76,9 @@ export async function countList(rows: Rows, terms: ListTerms, today: string): Pr
     const raised = raisedInRow(cells, columns);
     return raised.length > 0 ? JSON.stringify(raised) : '';
   };
-  const areStartups = defaultKind === 'startup' && !columns.some(({ field }) => field === 'kind');
+  let areStartups = defaultKind === 'startup' && !columns.some(({ field }) => field === 'kind');
+  for await (const { cells } of withPauses(areStartups ? rows : []))
+    areStartups &&= ['startup', 'academic'].includes(defaultKindOf(cells, columns, defaultKind) ?? '');
   const subject = areStartups ? 'startups' : 'companies';
   return countFile({ rows, locations, today, fundsOf }, terms, subject, raisedInRows);
 }

@@ -161,6 +161,14 @@ onPeople('the rows of a company count once, by its SIREN or by its name and fund
   assert.deepEqual([companies, raised.all.cents], [12 + 4, (12 + 7 + 5 + 2 + 3) * 1e8]);
 });
 
+onPeople('a list that holds a large company is not said to count start-ups', async (world) => {
+  const lead = await leadInGrenoble(world);
+  const [heading, ...rows] = nationalList().split('\n');
+  const staffed = rows.map((row, at) => `${row};${at === 20 ? 40_000 : 12}`);
+  await importPublicList(lead, [`${heading};Effectif 2025`, ...staffed].join('\n'), {}, { kind: 'startup' });
+  assert.match(english((await findings(world)).get('rank-density')), /for companies per inhabitant/);
+});
+
 onPeople('a list without a local company is imported for its counts, and gives no finding', async (world) => {
   const lead = await leadInGrenoble(world);
   await importPublicList(lead, nationalList(0));
