@@ -70,7 +70,9 @@ function* readRows(
     if (communeCode === undefined) continue;
     const own = readRow(row, read, undefined, ownKinds);
     const values = country ? [...own.values, { field: 'country', content: country } as const] : own.values;
-    yield [{ ...own, communeCode, departments, values, legalStanding: null }];
+    // No name is published, so one that looks like a person's counts if it has a SIREN.
+    const legalStanding = own.siren === null ? null : 'legal_person';
+    yield [{ ...own, communeCode, departments, values, legalStanding }];
   }
 }
 

@@ -116,10 +116,10 @@ export function rankWithoutLargest({ own, group }: Comparison, measure: Measure)
   return rank > rankAt(1) ? rank : null;
 }
 
-/** The places just behind the territory: by one of its companies, or by a tenth of a sum. */
+/** The places just behind the territory: by one of its companies or a twentieth of them, or by a tenth of a sum. */
 export function closeBehind({ own, group }: Comparison, measure: Measure): Area[] {
   const value = measure.of(own);
-  const least = value * (measure.period ? 0.9 : (own.tally.companies - 1.001) / own.tally.companies);
+  const least = value * (measure.period ? 0.9 : Math.min(0.95, 1 - 1.001 / own.tally.companies));
   return group.filter(
     (one) => measure.of(one) < value && measure.of(one) >= least && !isTooFew(one, measure),
   );
