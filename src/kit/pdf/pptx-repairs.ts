@@ -85,7 +85,7 @@ function repairedChart(xml: string, chart: ChartShape | undefined): string {
     .replace(/<\/?c:lvl>/g, '');
 }
 
-function repairedWorkbook(file: Uint8Array): Uint8Array {
+function repairedWorkbook(file: Uint8Array): Uint8Array<ArrayBuffer> {
   const parts = withoutFolders(file);
   edit(parts, /tables\/table1\.xml$/, (xml) => xml.replace(/( ref="[\w:]+)'/, '$1'));
   return zipSync(parts);
