@@ -28,17 +28,20 @@ test('headings, lists, links and a table are written with the keyboard alone', a
     ...Array(8).fill('Tab'),
     'y',
     'Tab',
+    'z',
+    'Escape',
   );
   assert.equal(await page.locator('text-editor:focus-within').count(), 0);
+  assert.equal(await page.locator('body :focus').count(), 1);
   assert.deepEqual((await source()).split('\n\n'), [
     '## Bilan',
     '-\u034f 12 %',
     '- un\n  - **a**',
     '[www.exemple.fr/a](https://www.exemple.fr/a)',
-    '| x |  |  |\n| --- | --- | --- |\n|  |  |  |\n|  |  | y |',
+    '| x |  |  |\n| --- | --- | --- |\n|  |  |  |\n|  |  | y |\n| z |  |  |',
   ]);
   const limit = Number(await page.locator('[data-rich-text]').getAttribute('data-limit'));
-  await page.getByText(lengthWords.count.fr(32, limit)).waitFor();
+  await page.getByText(lengthWords.count.fr(33, limit)).waitFor();
 });
 
 test('a screen reader is told of formats, cells and blocks, and a letter deletes no block', async () => {

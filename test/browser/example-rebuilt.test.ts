@@ -38,7 +38,7 @@ async function sends(walker: Walker, file: string, source: Source): Promise<void
   await walker.page.getByLabel('Je veux citer une autre source').check();
   await walker.presses('Envoyer le fichier');
   // The one list that is not in UTF-8.
-  if (file === raw('laureats.csv')) await walker.presses('Continuer');
+  if (file === raw('laureats.csv')) await walker.presses(/Windows-1252/);
   await walker.heading('Nouvel import : la source');
   await walker.writes('Titre de la liste', source.title);
   await walker.writes('Éditeur', source.publisher);

@@ -67,7 +67,7 @@ test('without scripts, a list is sent, checked, written, and undone', async () =
   await page.getByLabel('Fichier').setInputFiles(listOf('Corolle'));
   await walker.page.getByLabel('Je veux citer une autre source').check();
   await walker.presses('Envoyer le fichier');
-  await walker.presses('Continuer');
+  await walker.presses(/Windows-1252/);
   await walker.reads(/membres\.csv.+a bien été lu/, /WINDOWS-1252/);
   for (const [label, text] of Object.entries(source)) await walker.writes(label, text);
   await walker.presses('Choisir les colonnes');
@@ -114,7 +114,7 @@ test('with the keyboard alone, a list is sent, its columns chosen, and written; 
   await page.keyboard.press('ArrowDown');
   await keys.enters('button', 'Envoyer le fichier');
   await walker.heading('Vérifiez les accents');
-  await keys.enters('button', 'Continuer');
+  await keys.enters('button', /Windows-1252/);
   await walker.heading('Nouvel import : la source');
   for (const [label, text] of Object.entries(source)) await keys.types(label, text);
   await keys.enters('button', 'Choisir les colonnes');

@@ -37,7 +37,7 @@ export async function tryFile<Item>(
   answers: Readonly<Record<string, string>> = {},
 ): Promise<TriedFile<Item>> {
   const bytes = typeof content === 'string' ? Buffer.from(content) : content;
-  const stored = await storeSheets(bytes, encodingNamed(answers['encoding']));
+  const stored = await storeSheets(bytes, { encoding: encodingNamed(answers['encoding']) });
   const sheet = present(sheetOf(target, stored.seen.sheets), 'the file has a sheet');
   const headerLine = headerOf(target, sheet);
   const columns = proposeColumns(target, sheet, headerLine);

@@ -1,4 +1,4 @@
-import { encodingWords } from '#kit/forms/encoding/messages.ts';
+import { encodingNames } from '#kit/forms/encoding/messages.ts';
 import type { Encoding } from '#kit/tables/encoding.ts';
 import type { SeenPage, Visitor } from './visitor.ts';
 
@@ -36,10 +36,15 @@ export async function sendOwnFile(
   return visitor.navigate('/acteurs/imports/nouveau', body);
 }
 
-/** Answers the question about a file's encoding, by default as it is proposed. */
-export function answerEncoding(visitor: Visitor, asked: SeenPage, encoding?: Encoding): Promise<SeenPage> {
-  const form = asked.form(encodingWords.next);
-  return visitor.navigate(form.action, form.bodyWith(encoding ? { encoding } : {}));
+/** Presses the button of one reading, on the question about a file's encoding. */
+export function answerEncoding(
+  visitor: Visitor,
+  asked: SeenPage,
+  encoding: Encoding = 'windows-1252',
+): Promise<SeenPage> {
+  const button = asked.root.querySelector(`button[value="${encoding}"]`);
+  const form = asked.form(button?.text.replace(/\s+/g, ' ') ?? encodingNames[encoding]);
+  return visitor.navigate(form.action, form.bodyWith({}));
 }
 
 /** Sends a list and says where it comes from: the page of its columns. */

@@ -55,11 +55,30 @@ onPeople('a list that an earlier release read in two encodings still opens', asy
   const mixed = Buffer.concat([saved(list, 'windows-1252'), Buffer.from('Élan;Grenoble\r\n')]);
   const asked = await sendOwnFile(lead, mixed);
   asked.withStatus(422).shows(encodingWords.changes.fr('3'));
-  (await answerEncoding(lead, asked)).shows(encodingWords.choose);
   const columns = await beginImport(lead, mixed, { encoding: 'macintosh' });
-  await sqlOn(world, `update register.import set seen = jsonb_set(seen, '{notes,encoding}', '"mixed"')`);
+  await sqlOn(
+    world,
+    `update register.import set seen = jsonb_set(seen - 'format', '{notes,encoding}', '"mixed"')`,
+  );
   const preview = await checkColumns(lead, columns, { kind: 'sme' });
   preview.shows('Cœur d’Isère', 'texte illisible');
+});
+
+onPeople('a list in two encodings is read as UTF-8 when that reading is chosen', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const mixed = Buffer.concat([
+    Buffer.from('Nom;Ville\r\nCimétal;Grenoble\r\n'),
+    saved('Élan;Grenoble', 'windows-1252'),
+  ]);
+  for (const file of [mixed, packedZip({ 'a.csv': mixed, 'b.csv': Buffer.from('a;b') })]) {
+    const asked = await sendOwnFile(lead, file, file === mixed ? 'a.csv' : 'a.zip');
+    assert.equal(asked.root.querySelector('main input[checked]'), null);
+    const columns = await answerEncoding(lead, asked, 'utf-8');
+    (await checkColumns(lead, columns, { kind: 'sme' })).shows('Cimétal', 'texte illisible');
+  }
+  const draft = await answerEncoding(lead, await sendOwnFile(lead, mixed), 'utf-8');
+  await sqlOn(world, `update register.import set seen = seen - 'format'`);
+  (await lead.get(draft.path)).withStatus(200).shows('Cimétal');
 });
 
 onPeople('company facts and a list of people get the same question', async (world) => {
@@ -81,6 +100,11 @@ onPeople('company facts and a list of people get the same question', async (worl
     body.set(name, value);
   const asked = await lead.navigate('/acteurs/faits-entreprises/import', body);
   (await answerEncoding(lead, asked, 'cp850')).shows('Cimétal');
+  const mixed = [Buffer.from('Entreprise;Effectif 2024\nCimétal;12\n'), saved('Élan;3\n', 'windows-1252')];
+  body.set('files', new File(mixed, 'faits.csv'));
+  const again = await lead.navigate('/acteurs/faits-entreprises/import', body);
+  const read = await answerEncoding(lead, again, 'utf-8');
+  read.withStatus(200).shows('Cimétal', 'séparé par');
 });
 
 onEmpty('a stored draft keeps its answer, and one of an earlier release is asked', async (world) => {
@@ -102,6 +126,5 @@ onPeople('a CFONB statement that is not UTF-8 gets the same question', async (wo
   const { operator } = await payableLoans(world, [1]);
   const statement = cfonb120({ day: '2025-11-23', lines: [{ cents: -1250n, label: 'FRAIS ÉCHUS' }] });
   const asked = await upload(operator, Buffer.from(statement, 'latin1'), 'releve.txt');
-  const form = asked.withStatus(422).form(encodingWords.next);
-  (await operator.send(form)).shows('FRAIS ÉCHUS');
+  (await answerEncoding(operator, asked.withStatus(422))).shows('FRAIS ÉCHUS');
 });

@@ -15,7 +15,7 @@ import type { Form } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { openFaults, type Review } from '#kit/imports/review.ts';
 import type { ImportFile, ImportResult, UploadPage } from '#kit/imports/spec.ts';
-import { sentEncoding } from '#kit/tables/encoding.ts';
+import { sentFormat } from '#kit/tables/text-format.ts';
 import { MailNotice } from '#people/parts.tsx';
 import { readErasedAddresses } from '#people/public.ts';
 import { memberWords } from '../members/messages.ts';
@@ -95,7 +95,7 @@ export async function reduceUpload(
     known,
     assembly: sent.text('assembly'),
     today: day,
-    encoding: sentEncoding(sent),
+    ...sentFormat(sent),
   });
   if (reduced.ok) return reduced;
   place.among = reduced.refusals[0]?.among ?? [];

@@ -5,23 +5,22 @@ import { plainWords } from '#kit/base/text.ts';
 import { parseDate } from '#kit/dates/parse-date.ts';
 import { csvLine } from '#kit/formats/csv.ts';
 import { mostly, samplesOf } from '#kit/imports/column-values.ts';
-import type { Encoding } from '#kit/tables/encoding.ts';
 import { findHeader, type HeadingReader, knownCount } from '#kit/tables/layout.ts';
 import { headRows, openSheets } from '#kit/tables/read-sheets.ts';
 import { type Sheet, SheetFault, type SheetRow } from '#kit/tables/sheet.ts';
+import type { TextFormat } from '#kit/tables/text-format.ts';
 import { namesakeHeading } from './columns.rules.ts';
 import { type AssemblyFault, isRneHeader, RneRows } from './import-rne.rules.ts';
 
 /** More than the largest assembly has members and substitutes. */
 export const rowsMax = 1000;
 
-export interface Reading {
+export interface Reading extends TextFormat {
   /** The field that a heading names. */
   readonly known: HeadingReader;
   /** A commune's INSEE code, a grouping's SIREN, or a name; empty if the file has one assembly. */
   readonly assembly: string;
   readonly today: string;
-  readonly encoding?: Encoding | undefined;
 }
 
 interface Table {
@@ -51,7 +50,7 @@ function birthColumns(header: SheetRow, rows: readonly SheetRow[], { known, toda
 
 async function tablesOf(bytes: Uint8Array, reading: Reading): Promise<Table[]> {
   const tables: Table[] = [];
-  for (const sheet of await openSheets(bytes, reading.encoding, Number.POSITIVE_INFINITY)) {
+  for (const sheet of await openSheets(bytes, reading, Number.POSITIVE_INFINITY)) {
     const head: SheetRow[] = [];
     for await (const row of sheet.rows()) if (head.push(row) === headRows) break;
     const found = findHeader(head, reading.known);

@@ -1,6 +1,7 @@
 // One editor over one textarea. The textarea stays the form's field, and gets the text at each change.
 import type { Node } from 'prosemirror-model';
 import { AllSelection, EditorState, Selection, type Transaction } from 'prosemirror-state';
+import { isInTable } from 'prosemirror-tables';
 import { EditorView } from 'prosemirror-view';
 import { element } from '../base/element.island.ts';
 import { visibleLength } from '../formats/rich-text.ts';
@@ -134,10 +135,28 @@ export class Editor {
     if (event.altKey && event.key === 'F10')
       this.#toolbar.dom.querySelector<HTMLElement>('[tabindex="0"]')?.focus();
     else if ((event.ctrlKey || event.metaKey) && event.key === 'k') askLink(this.#view, this.#context);
+    else if (event.key === 'Escape' && isInTable(this.#view.state)) this.#leave();
     else return false;
     // Elsewhere Ctrl+K goes to the site's search.
     event.stopPropagation();
     return true;
+  }
+
+  /** Goes to the control that follows the editor. */
+  #leave(): void {
+    const { dom } = this.#view;
+    const controls = document.querySelectorAll<HTMLElement>(
+      'a[href], button, input, select, textarea, summary, [tabindex]',
+    );
+    const next = [...controls].find(
+      (one) =>
+        dom.compareDocumentPosition(one) === dom.DOCUMENT_POSITION_FOLLOWING &&
+        one.tabIndex >= 0 &&
+        !one.matches(':disabled') &&
+        one.checkVisibility({ visibilityProperty: true }),
+    );
+    dom.blur();
+    next?.focus();
   }
 
   #show(tr: Transaction): Node {

@@ -60,8 +60,8 @@ export const editorWords = {
 /** Only screen readers say these. */
 export const spokenWords = {
   keys: {
-    fr: 'Alt+F10 mène à la barre d’outils.',
-    en: 'Alt+F10 goes to the toolbar.',
+    fr: 'Alt+F10 mène à la barre d’outils. Dans un tableau, Échap quitte l’éditeur.',
+    en: 'Alt+F10 goes to the toolbar. In a table, Escape leaves the editor.',
   },
   data: { fr: 'Bloc de données', en: 'Data block' },
   table: {
@@ -80,7 +80,10 @@ export const spokenWords = {
   column: { fr: (rank: number) => `Colonne ${rank}`, en: (rank: number) => `Column ${rank}` },
   row: { fr: (rank: number) => `ligne ${rank}`, en: (rank: number) => `row ${rank}` },
   empty: { fr: 'vide', en: 'empty' },
-  lastCell: { fr: 'dernière cellule', en: 'last cell' },
+  lastCell: {
+    fr: 'dernière cellule : Tab ajoute une ligne, Échap quitte',
+    en: 'last cell: Tab adds a row, Escape leaves',
+  },
   on: { fr: (mark: string) => `${mark} activé.`, en: (mark: string) => `${mark} on.` },
   off: { fr: (mark: string) => `${mark} désactivé.`, en: (mark: string) => `${mark} off.` },
   paragraph: { fr: 'Paragraphe', en: 'Paragraph' },

@@ -87,7 +87,9 @@ function readPlain(text: string, syntax: Syntax): Pasted {
   const typed = /[\r\n\t]/.test(text.trim()) ? text : literalStarts(text.trim());
   const source = cleanPlainText(typed, syntax);
   // The usual reading makes paragraphs of the items that are too deep, and would not show them.
-  const items = markdownTokens(source, true).filter(({ type }) => type === 'list_item_open');
+  const items = markdownTokens(source, { cutsDeepLists: true }).filter(
+    ({ type }) => type === 'list_item_open',
+  );
   refuseIf(
     items.some(({ level }) => level > 2 * listDepthMax),
     'tooDeep',

@@ -14,7 +14,7 @@ import {
   TextSelection,
   type Transaction,
 } from 'prosemirror-state';
-import { goToNextCell, isInTable, TableMap, tableEditing } from 'prosemirror-tables';
+import { addRow, goToNextCell, isInTable, selectedRect, TableMap, tableEditing } from 'prosemirror-tables';
 import { listDepthMax } from '../formats/markdown.ts';
 import { columnsMax } from '../formats/rich-table.ts';
 import { breakLine } from './commands.ts';
@@ -35,7 +35,13 @@ function isAtItemStart({ selection: { $from, empty } }: EditorState): boolean {
 export const indent = when((state) => listLevel(state) < listDepthMax, sinkListItem(nodes.item));
 export const outdent = liftListItem(nodes.item);
 
-/** Tab leaves the editor wherever it has nothing to do, the last cell included. */
+const goToNewRow: Command = (state, dispatch, view) => {
+  const rect = selectedRect(state);
+  dispatch?.(addRow(state.tr, rect, rect.map.height));
+  return goToNextCell(1)(view?.state ?? state, dispatch);
+};
+
+/** Tab leaves the editor wherever it has nothing to do. In a table, Escape does. */
 const keys: Record<string, Command> = {
   'Mod-b': toggleMark(marks.bold),
   'Mod-i': toggleMark(marks.italic),
@@ -45,7 +51,7 @@ const keys: Record<string, Command> = {
   Enter: chainCommands(when(isInTable, splitBlock), splitListItem(nodes.item)),
   'Shift-Enter': chainCommands(breakLine, splitBlock),
   Backspace: chainCommands(undoInputRule, when(isAtItemStart, outdent)),
-  Tab: chainCommands(goToNextCell(1), when(isAtItemStart, indent)),
+  Tab: chainCommands(goToNextCell(1), when(isInTable, goToNewRow), when(isAtItemStart, indent)),
   'Shift-Tab': chainCommands(
     goToNextCell(-1),
     when((state) => isAtItemStart(state) && listLevel(state) > 1, outdent),

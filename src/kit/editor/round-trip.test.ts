@@ -78,3 +78,8 @@ test('a mail keeps its merge fields and its bare addresses', () => {
   assert.equal(written(typed), typed);
   assert.ok(written(`*a* ${typed}`).endsWith(typed));
 });
+
+test('a list that is saved again keeps its own numbers', () => {
+  const saved = writeText(readText('2014. a\n2019. b\n2020. c\n2024. d', 2), 2);
+  assert.equal(saved, '2014. a\n\n2019. b\n2020. c\n\n2024. d');
+});

@@ -61,15 +61,14 @@ function blockSource(block: Node, above = ''): string {
   return literalStarts(source).replace(/.+/g, (line) => (startsWithBullet(line) ? literalMark + line : line));
 }
 
-/** Two lists that follow each other stay apart only if their signs differ. */
+/** Two lists of bullets that follow each other stay apart only if their signs differ. */
 function listSource(list: Node, above: string): string {
   const bullet = /^ *-(?:\s|$)/.test(above) ? '*' : '-';
-  const dot = /^ *\d+\.(?:\s|$)/.test(above) ? ')' : '.';
   const items = list.children.map(itemSource);
   return items
     .slice(0, items.findLastIndex(Boolean) + 1)
     .map((item, rank) => {
-      const marker = list.type === nodes.numbers ? `${list.attrs['order'] + rank}${dot} ` : `${bullet} `;
+      const marker = list.type === nodes.numbers ? `${list.attrs['order'] + rank}. ` : `${bullet} `;
       return marker + (item || literalMark).replace(/\n(?=.)/g, `\n${' '.repeat(marker.length)}`);
     })
     .join('\n');

@@ -67,3 +67,23 @@ test('a quote that is never closed is said with its line, and the file is not he
     for (let piece = 0; piece < 300; piece += 1) await records.read('x'.repeat(50_000));
   }, CsvQuoteOpen);
 });
+
+test('commas in cells of several lines, and decimal commas, are no separator', () => {
+  const row = 'Bruyane;"Une usine, ouverte en 2024\nà Nantes, puis\nà Rezé, enfin";1,5\n';
+  const table = `Nom;Description;Fonds\n${row.repeat(3)}`;
+  for (const head of [table, `Liste, en M€\n${table}Source : nous, 2026\n`, table.slice(0, -20)])
+    assert.equal(detectSeparator(head), ';', head);
+  assert.equal(detectSeparator('Nom,Notes\nBruyane,"a;b\nc;d\ne;f\ng;h"\n'), ',');
+});
+
+test('spaces after a closing quote are ignored, and those inside quotes are kept', async () => {
+  const text = 'a;b\n"Dupont; fils" ;"dit ""oui"" ; puis ""non"""  \n"Le Chat" SAS;"x" ';
+  for (const size of [1, 2, 5, 1000])
+    assert.deepEqual(
+      (await read(text, size)).slice(1).map((one) => one.cells),
+      [
+        ['Dupont; fils', 'dit "oui" ; puis "non"'],
+        ['"Le Chat" SAS', 'x'],
+      ],
+    );
+});

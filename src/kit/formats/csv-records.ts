@@ -1,4 +1,4 @@
-import { CsvError, type Parser, parse } from 'csv-parse';
+import { CsvError, type Options, type Parser, parse } from 'csv-parse';
 
 /** A record of a CSV file with the line where it begins, from 1. */
 export interface CsvRecord {
@@ -22,11 +22,33 @@ const recordLengthMax = 10_000_000;
 /** A spreadsheet program may save its whole grid, as empty cells. */
 const gridColumns = 16_384;
 
+/** For a text whose only line end is LF. */
+export function csvOptions(separator: string): Options {
+  return {
+    delimiter: separator,
+    record_delimiter: '\n',
+    relax_column_count: true,
+    relax_quotes: true,
+    ltrim: true,
+    skip_empty_lines: true,
+    ignore_last_delimiters: gridColumns + 1,
+    max_record_size: recordLengthMax,
+  };
+}
+
+/** csv-parse keeps the quotes of a cell that ends with spaces after them. Its `rtrim` would refuse `"Le Chat" SAS`. */
+export function withoutSpaceAfterQuotes(text: string, separator: string): string {
+  return text.replace(/(?<!")((?:"")*") +(?=(.?))/g, (whole, quotes: string, next: string) =>
+    next === '' || next === separator ? quotes : whole,
+  );
+}
+
 /** Reads a CSV text (RFC 4180) that comes in pieces. Lines end with LF, CRLF or CR, and empty ones are no records. */
 export class CsvRecords {
   readonly #separatorOf: (head: string) => string;
   readonly #ready: CsvRecord[] = [];
   #parser: Parser | null = null;
+  #separator = '';
   #held = '';
   /** The lines up to the end of the last record, empty ones apart. */
   #linesRead = 0;
@@ -39,13 +61,16 @@ export class CsvRecords {
   async read(piece: string | null): Promise<CsvRecord[]> {
     const whole = this.#held + (piece ?? '');
     const lacksFirstLine = !this.#parser && whole.length < headLength && !/[\r\n]./s.test(whole);
-    // A last carriage return may be the first half of a line end.
-    this.#held = piece === null ? '' : lacksFirstLine ? whole : whole.endsWith('\r') ? '\r' : '';
+    // What last quotes, spaces and a carriage return mean depends on the next piece.
+    const undecided = /[" ]*\r?$/.exec(whole.slice(-200))?.[0] ?? '';
+    this.#held = piece === null ? '' : lacksFirstLine ? whole : undecided;
     if (piece !== null && lacksFirstLine) return [];
     const text = whole.slice(0, whole.length - this.#held.length).replace(/\r\n?/g, '\n');
-    this.#parser ??= this.#open(this.#separatorOf(text.slice(0, headLength)));
+    this.#separator ||= this.#separatorOf(text.slice(0, headLength));
+    this.#parser ??= this.#open(this.#separator);
     const parser = this.#parser;
-    let error = await new Promise((resolve) => parser.write(text, resolve));
+    const trimmed = withoutSpaceAfterQuotes(text, this.#separator);
+    let error = await new Promise((resolve) => parser.write(trimmed, resolve));
     if (piece === null) error ??= await new Promise((resolve) => parser.end(resolve));
     if (error instanceof CsvError)
       throw new CsvQuoteOpen(
@@ -58,14 +83,7 @@ export class CsvRecords {
 
   #open(separator: string): Parser {
     const parser = parse({
-      delimiter: separator,
-      record_delimiter: '\n',
-      relax_column_count: true,
-      relax_quotes: true,
-      ltrim: true,
-      skip_empty_lines: true,
-      ignore_last_delimiters: gridColumns + 1,
-      max_record_size: recordLengthMax,
+      ...csvOptions(separator),
       on_record: (cells: string[], info) => {
         const line = this.#linesRead + 1 + info.empty_lines;
         this.#linesRead = info.lines - info.empty_lines;

@@ -1,5 +1,6 @@
 // Markdown as data, for documents that are not HTML.
 import {
+  type EarlierReading,
   highestHeading,
   inlineTokens,
   isWebAddress,
@@ -22,18 +23,16 @@ export type MarkdownNode =
   /** `start` is null for a list of bullets. */
   | { readonly kind: 'list'; readonly start: number | null; readonly items: readonly MarkdownNode[][] };
 
-export interface MarkdownReading {
+export interface MarkdownReading extends EarlierReading {
   /** The `highestHeading` of the whole text, where this is only a part of it. */
   readonly highestOfWhole?: string;
-  /** For a document issued before release 0.9, whose text stopped at a tenth level of list. */
-  readonly cutsDeepLists?: boolean;
 }
 
 export function markdownTree(
   text: string,
-  { highestOfWhole, cutsDeepLists }: MarkdownReading = {},
+  { highestOfWhole, ...earlier }: MarkdownReading = {},
 ): MarkdownNode[] {
-  const tokens = markdownTokens(text, cutsDeepLists);
+  const tokens = markdownTokens(text, earlier);
   const highest = highestOfWhole ?? highestHeading(tokens);
   const root: MarkdownNode[] = [];
   const containers = [root];

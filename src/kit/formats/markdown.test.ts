@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { plainTexts } from '../pdf/slides-text.ts';
 import { firstParagraph, markdownHtml } from './markdown.ts';
 import { markdownTree } from './markdown-tree.ts';
 
@@ -43,4 +44,23 @@ test('a list deeper than nine levels loses no word, except in a document issued 
   const words = (cutsDeepLists: boolean) =>
     JSON.stringify(markdownTree(text, { cutsDeepLists })).match(/w\d+/g)?.length;
   assert.deepEqual([words(false), words(true)], [15, 9]);
+});
+
+test('a list keeps the numbers that were typed, unless its document was issued with others', () => {
+  const text = '2014. a\n2019. b\n\n      3. c\n      1. d\n2020. e\n\n- f';
+  assert.deepEqual(markdownTree(text).flatMap(plainTexts), [
+    '2014. a',
+    '2019. b',
+    '3. c',
+    '1. d',
+    '2020. e',
+    'f',
+  ]);
+  assert.deepEqual(markdownHtml(text).match(/<ol[^>]*>/g), [
+    '<ol start="2014">',
+    '<ol start="2019">',
+    '<ol start="3">',
+    '<ol>',
+  ]);
+  assert.equal(markdownTree(text, { renumbersLists: true }).flatMap(plainTexts)[1], '2015. b');
 });

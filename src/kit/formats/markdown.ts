@@ -52,10 +52,44 @@ parser.core.ruler.push('literal', ({ tokens }) => {
       .replace(/(?<=^|[!-~])\u034f/g, '');
 });
 
+// Markdown keeps only a list's first number. An item whose number does not follow starts another list, and so keeps its own.
+parser.core.ruler.after('block', 'typed_numbers', (state) => {
+  if (state.env['renumbersLists']) return;
+  const lists = new Map<number, { open: MarkdownToken; next: number }>();
+  state.tokens = state.tokens.flatMap((token) => {
+    if (token.type.endsWith('_list_open'))
+      lists.set(token.level + 1, { open: token, next: Number(token.attrGet('start') ?? 1) });
+    const list = token.type === 'list_item_open' && token.info ? lists.get(token.level) : undefined;
+    if (!list) return token;
+    const number = Number(token.info);
+    const follows = number === list.next;
+    list.next = number + 1;
+    if (follows) return token;
+    const { level, markup, map } = list.open;
+    const [start = 0, end = 0] = map ?? [];
+    const line = token.map?.[0] ?? start;
+    const shared = { level, markup, block: true };
+    const close = Object.assign(new state.Token('ordered_list_close', 'ol', -1), shared);
+    list.open.map = [start, line];
+    list.open = Object.assign(new state.Token('ordered_list_open', 'ol', 1), shared);
+    list.open.map = [line, end];
+    if (number !== 1) list.open.attrSet('start', String(number));
+    return [close, list.open, token];
+  });
+});
+
 export type MarkdownToken = ReturnType<typeof parser.parse>[number];
 
-export function markdownTokens(text: string, cutsDeepLists = false): MarkdownToken[] {
-  return parser.parse(text, { cutsDeepLists });
+/** For a document issued before release 0.9. */
+export interface EarlierReading {
+  /** Its text stopped at a tenth level of list. */
+  readonly cutsDeepLists?: boolean;
+  /** Its lists counted on from their first number. */
+  readonly renumbersLists?: boolean;
+}
+
+export function markdownTokens(text: string, reading: EarlierReading = {}): MarkdownToken[] {
+  return parser.parse(text, { ...reading });
 }
 
 /** One `inline` token: a table's cell has no heading or list. */

@@ -3,8 +3,8 @@ import { addressWords } from '../base/pasted-address.ts';
 import { tidyValue } from '../base/text.ts';
 import { sourceOf } from '../tables/byte-source.ts';
 import { decodeText } from '../tables/decode-text.ts';
-import type { Encoding } from '../tables/encoding.ts';
 import { type SheetRow, sheetLimits } from '../tables/sheet.ts';
+import type { TextFormat } from '../tables/text-format.ts';
 import { isZip } from '../tables/zip.ts';
 import type { ImportRow } from './cells.ts';
 import { samplesOf } from './column-values.ts';
@@ -97,7 +97,10 @@ const textBytesMax = 2_000_000;
  * Puts each line of a list of recipients in one cell, since its commas and semicolons separate no columns. A table is unchanged.
  * Throws a `SheetFault`.
  */
-export async function quoteAddressLines(bytes: Uint8Array, encoding?: Encoding): Promise<Uint8Array> {
+export async function quoteAddressLines(
+  bytes: Uint8Array,
+  { encoding }: TextFormat = {},
+): Promise<Uint8Array> {
   const isText = !isZip(bytes) && bytes[0] !== 0xd0 && bytes[0] !== 0x25;
   if (!isText || bytes.length > textBytesMax) return bytes;
   let text = '';

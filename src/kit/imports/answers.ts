@@ -37,10 +37,15 @@ export function valueField({ column, key }: Pick<UnknownValue, 'column' | 'key'>
   return `v${column}-${sha256(key).slice(0, 10)}`;
 }
 
-/** False when the person has just chosen another sheet or header: the form's columns are then those of the former one. */
+/** Whether the person has just chosen another separator on the page. */
+export function changesSeparator(form: Form): boolean {
+  return 'separatorShown' in form.values && form.text('separatorShown') !== form.text('separator');
+}
+
+/** False when the person has just chosen another separator, sheet or header: the form's columns are then those of the former one. */
 export function isAboutHeader(form: Form, sheet: SheetHead, headerLine: number): boolean {
   const { depuis = sheet.name, headerShown = headerLine } = form.values;
-  return depuis === sheet.name && Number(headerShown) === headerLine;
+  return !changesSeparator(form) && depuis === sheet.name && Number(headerShown) === headerLine;
 }
 
 /** The columns as the form gives them. A unit that it does not send is the one that the file states. */

@@ -7,7 +7,7 @@ import { IdempotencyKey } from '../forms/idempotency-key.tsx';
 import { formWords } from '../forms/messages.ts';
 import { type Form, type FormState, untouched } from '../http/form.ts';
 import type { Visit } from '../http/visit.ts';
-import type { SheetHead } from '../tables/read-sheets.ts';
+import type { SheetHead, SheetsSeen } from '../tables/read-sheets.ts';
 import { columnLetters } from '../tables/sheet.ts';
 import { type ChoiceFault, valueField } from './answers.ts';
 import { MappingTable } from './mapping-table.tsx';
@@ -16,6 +16,7 @@ import { LeftOut } from './preview-rows.tsx';
 import { QuestionField, UnitFields, ValueFields } from './question-fields.tsx';
 import { shownField } from './questions.ts';
 import { isSuggested, openFaults, openValues, type Review } from './review.ts';
+import { SeparatorField } from './separator-field.tsx';
 import { SuggestionSummary } from './suggestion-summary.tsx';
 import { type ColumnChoice, noHeader } from './target.ts';
 import type { UnknownValue } from './values.ts';
@@ -28,7 +29,7 @@ export interface FieldState {
 
 export interface ChoicesFormProps {
   readonly review: Review;
-  readonly sheets: readonly SheetHead[];
+  readonly seen: SheetsSeen;
   readonly form: { readonly path: string; readonly hidden?: Readonly<Record<string, string>> };
   readonly faults: readonly ChoiceFault[];
   /** The form, when it comes back. */
@@ -50,7 +51,8 @@ interface PartProps {
 }
 
 export function ChoicesForm(props: ChoicesFormProps & { readonly visit: Visit }): VNode {
-  const { visit, review, sheets, sent, textFields = [] } = props;
+  const { visit, review, seen, sent, textFields = [] } = props;
+  const { sheets } = seen;
   const { lang } = visit;
   const w = inLang(choiceWords, lang);
   const typed = ['filterColumn', 'filterValues', ...textFields].flatMap((name) =>
@@ -90,6 +92,9 @@ export function ChoicesForm(props: ChoicesFormProps & { readonly visit: Visit })
         <SheetField {...part} sheets={sheets} />
       ) : (
         <input type="hidden" name="feuille" value={sheet.name} />
+      )}
+      {sheet.separator && (
+        <SeparatorField lang={lang} used={sheet.separator} named={seen.format?.separator} />
       )}
       <QuestionList {...part} sent={sent} />
       <SuggestionSummary lang={lang} review={review} />

@@ -51,7 +51,7 @@ export async function draftPage<Place, Open extends { readonly place: Place }, I
   spec: ImportSpec<Place, Open, Item, Event>,
   visit: Visit,
   { place }: Open,
-  { review, sheets, plan: planned }: PlannedDraft<Item>,
+  { review, seen, plan: planned }: PlannedDraft<Item>,
   { fileName, path, hidden, columnsOnly, sent, needsAnswers, refusals = [], after }: Shown,
 ): Promise<Response> {
   const { lang } = visit;
@@ -76,7 +76,7 @@ export async function draftPage<Place, Open extends { readonly place: Place }, I
     kicker: fileName || upload.title,
     crumbs: [...upload.crumbs, { path: spec.path(place), label: upload.title }],
     review,
-    sheets,
+    seen,
     faults,
     sent,
     form: { path, hidden: { ...hidden, ...(plan && { seen: planHash(plan) }) } },

@@ -10,10 +10,10 @@ import { readOnly, type Tx } from '../db/database.ts';
 import type { Form } from '../http/form.ts';
 import type { Visit } from '../http/visit.ts';
 import { reportProgress } from '../jobs/progress.ts';
-import type { Encoding } from '../tables/encoding.ts';
 import { isSummaryRow } from '../tables/layout.ts';
-import { type SheetHead, storeSheets } from '../tables/read-sheets.ts';
-import { isAboutHeader, sentColumns } from './answers.ts';
+import { type SheetsSeen, storeSheets } from '../tables/read-sheets.ts';
+import type { TextFormat } from '../tables/text-format.ts';
+import { changesSeparator, isAboutHeader, sentColumns } from './answers.ts';
 import { importRows, whyUnread } from './cells.ts';
 import { settledRefusals } from './mail-refusals/consent.ts';
 import { refusalWords } from './mail-refusals/messages.ts';
@@ -34,14 +34,14 @@ export interface Draft<Open> {
   readonly id: string;
   readonly open: Open;
   readonly bytes: Uint8Array;
-  readonly encoding: Encoding | undefined;
+  readonly format: TextFormat;
   /** What was stored for this file. */
   readonly made: Choices | null;
 }
 
 export interface ReadDraft {
   readonly review: Review;
-  readonly sheets: readonly SheetHead[];
+  readonly seen: SheetsSeen;
 }
 
 const likenessMin = 0.6;
@@ -55,6 +55,7 @@ export function askedReading(
   const asked = (name: string): string | undefined =>
     form ? form.values[name] : (visit.url.searchParams.get(name) ?? undefined);
   const sheet = asked('feuille') ?? made?.sheet;
+  if (form && changesSeparator(form)) return { sheet };
   if (asked(firstRowField) === 'data') return { sheet, line: noHeader };
   const line = (asked('depuis') || sheet) === sheet ? Number(asked('entete')) : 0;
   return { sheet, line: line || (made && made.sheet === sheet ? made.headerLine : undefined) };
@@ -64,14 +65,14 @@ export function askedReading(
 export async function readDraft<Place, Open extends { readonly place: Place }, Item, Event>(
   spec: ImportSpec<Place, Open, Item, Event>,
   visit: Visit,
-  { open: { place }, bytes, encoding, made }: Draft<Open>,
+  { open: { place }, bytes, format, made }: Draft<Open>,
   form?: Form,
 ): Promise<ReadDraft> {
   const hand = actionContextOf(visit);
   const target = await spec.target(hand, place);
   const earlier = await rememberedChoices(visit.ctx.db, target.name, spec.owner(hand, place));
   reportProgress(visit.ctx, 'reading');
-  const file = await storeSheets(bytes, encoding);
+  const file = await storeSheets(bytes, format);
   const { sheets } = file.seen;
   const asked = askedReading(visit, made, form);
   const sheet = present(sheetOf(target, sheets, asked.sheet), 'a file that was read has a sheet');
@@ -88,7 +89,7 @@ export async function readDraft<Place, Open extends { readonly place: Place }, I
   const choices = { target: target.name, sheet: sheet.name, headerLine, columns, answers: {} };
   const read = (): Promise<ChosenRows> => readRows(file, target, sheet, headerLine);
   return {
-    sheets,
+    seen: file.seen,
     review: await reviewChoices({ target, sheet, choices }, read, { form, made: stored, earlier }),
   };
 }

@@ -2,6 +2,20 @@ import { counted } from '../base/grammar.ts';
 import type { Said } from '../base/i18n.ts';
 import type { ImportQuestion } from './questions.ts';
 
+export const separatorWords = {
+  used: { fr: (name: string) => `Séparateur : ${name}`, en: (name: string) => `Separator: ${name}` },
+  label: { fr: 'Séparateur des colonnes', en: 'Column separator' },
+  hint: {
+    fr: 'Si vous le changez, le bouton en bas de la page relit le fichier.',
+    en: 'If you change it, the button at the bottom of the page reads the file again.',
+  },
+  detected: { fr: 'automatique', en: 'automatic' },
+  ';': { fr: 'point-virgule', en: 'semicolon' },
+  ',': { fr: 'virgule', en: 'comma' },
+  '|': { fr: 'barre verticale', en: 'vertical bar' },
+  tab: { fr: 'tabulation', en: 'tab' },
+} as const;
+
 export const choiceWords = {
   title: { fr: 'Les colonnes', en: 'Columns' },
   moreOptions: { fr: 'Unités, filtre et autres options', en: 'Units, filter and other options' },

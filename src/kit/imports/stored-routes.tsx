@@ -20,10 +20,12 @@ import { found } from '../http/stop.ts';
 import type { Screen, Visit } from '../http/visit.ts';
 import { reportProgress } from '../jobs/progress.ts';
 import { UnknownEncoding } from '../tables/decode-text.ts';
-import { sentEncoding } from '../tables/encoding.ts';
+import { lookAtSheets } from '../tables/read-sheets.ts';
+import { sentFormat } from '../tables/text-format.ts';
 import { tableExtensions, tableUpload } from '../tables/upload.ts';
 import { DataTable } from '../ui/data-table.tsx';
 import { page } from '../ui/page.tsx';
+import { changesSeparator } from './answers.ts';
 import { choicesSeen, undoesOtherChoices } from './choices-seen.ts';
 import { applyDraft, type Draft, readDraft } from './draft.ts';
 import { draftPage, withPlan } from './draft-page.tsx';
@@ -43,7 +45,7 @@ import {
   type StoredImport,
   updateImport,
 } from './stored.ts';
-import { readTableUpload } from './upload.ts';
+import { readTableUpload, stopIfUnreadable } from './upload.ts';
 
 /** An import, and what it is made into, such as an envelope. */
 export interface OpenImport<Place, Source> {
@@ -122,8 +124,8 @@ class StoredImportPages<Place, Source extends object, Item, Event> {
   }
 
   #draft(open: OpenImport<Place, Source>): Draft<OpenImport<Place, Source>> {
-    const { id, encoding, choices } = open.stored;
-    return { id, open, bytes: bytesOf(open.stored), encoding, made: choices };
+    const { id, format, choices } = open.stored;
+    return { id, open, bytes: bytesOf(open.stored), format, made: choices };
   }
 
   #change(
@@ -162,8 +164,8 @@ class StoredImportPages<Place, Source extends object, Item, Event> {
   async #start(visit: Visit, place: Place, { files: [file], form: sent, once }: Sent): ImportResult<string> {
     const spec = this.#spec;
     const source = await spec.readSource(sent, place, visit);
-    const encoding = sentEncoding(sent);
-    const bytes = await readTableUpload(file, { field: 'file', lang: visit.lang, encoding });
+    const format = sentFormat(sent);
+    const bytes = await readTableUpload(file, { field: 'file', lang: visit.lang, format });
     if (!file || !bytes.ok || !source.ok)
       return refuse(...(bytes.ok ? [] : bytes.refusals), ...(source.ok ? [] : source.refusals));
     const now = visit.ctx.now();
@@ -172,9 +174,9 @@ class StoredImportPages<Place, Source extends object, Item, Event> {
       id,
       file_name: file.name,
       file_sha256: file.sha256,
-      file: Buffer.from(bytes.value).toString('base64'),
+      file: Buffer.from(bytes.value.bytes).toString('base64'),
       source: source.value,
-      encoding,
+      format,
       at: now,
     };
     const work = async (tx: Tx): ImportResult<readonly Event[]> => {
@@ -262,13 +264,24 @@ class StoredImportPages<Place, Source extends object, Item, Event> {
     });
   }
 
+  /** The stored choices are dropped, since they were about other columns. */
+  async #changeSeparator(visit: Visit, open: OpenImport<Place, Source>, sent: Form): Promise<Response> {
+    const format = { ...open.stored.format, separator: sentFormat(sent).separator };
+    await lookAtSheets(bytesOf(open.stored), format).catch(stopIfUnreadable);
+    const work = async (): ImportResult<ImportChange> => ok({ format, choices: null });
+    await this.#change(visit, open, { from: 'draft', to: 'draft', event: 'previewed', once: null, work });
+    return redirect(visit, `${this.#path(open)}/colonnes`);
+  }
+
   readonly columns: Screen = async (visit) => {
     const open = await this.#load(visit);
     if (open.stored.state !== 'draft') return redirect(visit, this.#path(open));
     const sent = visit.request.method === 'POST' ? await visit.form() : undefined;
-    const encoding = sent && !open.stored.encoding && sentEncoding(sent);
+    if (sent && changesSeparator(sent)) return this.#changeSeparator(visit, open, sent);
+    const { format } = open.stored;
+    const encoding = sent && !format.encoding && sentFormat(sent).encoding;
     if (!encoding) return this.#review(visit, open, { step: 'colonnes', sent });
-    const work = async (): ImportResult<ImportChange> => ok({ encoding });
+    const work = async (): ImportResult<ImportChange> => ok({ format: { ...format, encoding } });
     await this.#change(visit, open, { from: 'draft', to: 'draft', event: 'previewed', once: null, work });
     return this.#review(visit, await this.#load(visit), { step: 'colonnes', sent });
   };
@@ -290,6 +303,7 @@ class StoredImportPages<Place, Source extends object, Item, Event> {
     const open = await this.#load(visit);
     if (open.stored.state !== 'draft') return redirect(visit, this.#path(open));
     const posted = await visit.form();
+    if (changesSeparator(posted)) return this.#changeSeparator(visit, open, posted);
     // A program sends only `seen`, and imports with the stored choices.
     const sent = hasColumns(posted) ? posted : undefined;
     const draft = this.#draft(open);

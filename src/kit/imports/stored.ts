@@ -5,8 +5,8 @@ import { isId } from '../base/ids.ts';
 import type { Ctx } from '../context/ctx.ts';
 import type { Tx } from '../db/database.ts';
 import type { Jsonb } from '../db/parameters.ts';
-import type { Encoding } from '../tables/encoding.ts';
 import { sheetsHold } from '../tables/search-sheets.ts';
+import type { TextFormat } from '../tables/text-format.ts';
 import type { Choices } from './target.ts';
 
 interface Columns {
@@ -28,8 +28,8 @@ type Tables = Record<ImportTable, Columns>;
 /** `source` is what the upload form said about the file; `added` names the records that it added. */
 export type StoredImport<Source> = Omit<Selectable<Columns>, 'source'> & {
   readonly source: Source;
-  /** As somebody named it. It is stored as a member of `source`. */
-  readonly encoding?: Encoding | undefined;
+  /** Its members are stored among those of `source`. */
+  readonly format: TextFormat;
 };
 export type ListedImport<Source> = Pick<StoredImport<Source>, 'id' | 'state' | 'file_name' | 'source' | 'at'>;
 export type ImportState = Columns['state'];
@@ -59,8 +59,8 @@ export async function findImport<Source>(
   const query = db.withTables<Tables>().selectFrom(table).selectAll().where('id', '=', id);
   const row = await query.executeTakeFirst();
   if (!row) return null;
-  const { encoding, ...source } = row.source as { readonly encoding?: Encoding };
-  return { ...row, source: source as Source, encoding };
+  const { encoding, separator, ...source } = row.source as TextFormat;
+  return { ...row, source: source as Source, format: { encoding, separator } };
 }
 
 export function bytesOf({ file }: StoredImport<unknown>): Uint8Array {
@@ -71,7 +71,7 @@ export function bytesOf({ file }: StoredImport<unknown>): Uint8Array {
 export async function addDraft(
   tx: Tx,
   table: ImportTable,
-  { encoding, ...draft }: Omit<StoredImport<object>, 'state' | 'choices' | 'added'>,
+  { format, ...draft }: Omit<StoredImport<object>, 'state' | 'choices' | 'added'>,
 ): Promise<void> {
   const db = tx.withTables<Tables>();
   await db
@@ -85,7 +85,7 @@ export async function addDraft(
     .values({
       ...draft,
       state: 'draft',
-      source: JSON.stringify({ ...draft.source, encoding }),
+      source: JSON.stringify({ ...draft.source, ...format }),
       choices: 'null',
       added: '[]',
     })
@@ -98,9 +98,9 @@ export async function lockState(tx: Tx, table: ImportTable, id: string): Promise
 }
 
 export interface ImportChange {
-  readonly choices?: Choices;
+  readonly choices?: Choices | null;
   readonly added?: readonly string[];
-  readonly encoding?: Encoding;
+  readonly format?: TextFormat;
 }
 
 export async function updateImport(
@@ -108,7 +108,7 @@ export async function updateImport(
   table: ImportTable,
   id: string,
   state: ImportState,
-  { choices, added, encoding }: ImportChange,
+  { choices, added, format }: ImportChange,
 ): Promise<void> {
   await tx
     .withTables<Tables>()
@@ -116,8 +116,8 @@ export async function updateImport(
     .set({
       state,
       ...(state !== 'draft' && { file: null }),
-      ...(choices && { choices: JSON.stringify(choices) }),
-      ...(encoding && { source: sql`source || jsonb_build_object('encoding', ${encoding}::text)` }),
+      ...(choices !== undefined && { choices: JSON.stringify(choices) }),
+      ...(format && { source: sql`(source - 'separator') || ${JSON.stringify(format)}::jsonb` }),
       ...(added && { added: JSON.stringify(added) }),
     })
     .where('id', '=', id)

@@ -18,9 +18,8 @@ import { type ActScreens, at, form } from '../http/route-line.ts';
 import { Stop } from '../http/stop.ts';
 import type { Screen, Visit } from '../http/visit.ts';
 import { UnknownEncoding } from '../tables/decode-text.ts';
-import { encodingField, sentEncoding } from '../tables/encoding.ts';
-import { sheetFaultSentence } from '../tables/messages.ts';
-import { SheetFault } from '../tables/sheet.ts';
+import { encodingField } from '../tables/encoding.ts';
+import { sentFormat } from '../tables/text-format.ts';
 import { tableExtensions, tableUpload } from '../tables/upload.ts';
 import { applyDraft, type Draft, planHash, type ReadDraft, readDraft } from './draft.ts';
 import { draftPage, withPlan } from './draft-page.tsx';
@@ -28,7 +27,7 @@ import { importRefusals, uploadWords } from './messages.ts';
 import { shownField, skipsPage } from './questions.ts';
 import { openFaults, type Review } from './review.ts';
 import type { ImportResult, ImportSpec } from './spec.ts';
-import { readTableBytes, readTableUpload } from './upload.ts';
+import { type ReadTable, readTableBytes, readTableUpload, stopIfUnreadable } from './upload.ts';
 
 /** `id` is new: the feature gives it to the change that its list offers to undo. */
 export interface UnstoredImport<Place> {
@@ -66,9 +65,9 @@ function unpack(packed: string): Buffer {
   }
 }
 
-function draftOf<Place>(visit: Visit, place: Place, bytes: Uint8Array, sent: Form): Unstored<Place> {
+function draftOf<Place>(visit: Visit, place: Place, table: ReadTable, sent: Form): Unstored<Place> {
   const id = newId(visit.ctx.now());
-  return { id, open: { place, id, sent }, bytes, encoding: sentEncoding(sent), made: null };
+  return { id, open: { place, id, sent }, ...table, made: null };
 }
 
 interface Drawn {
@@ -99,7 +98,7 @@ async function draw<Place, Item, Event>(
     hidden: {
       ...Object.fromEntries(carried),
       ...forProgram,
-      ...(draft.encoding && { [encodingField]: draft.encoding }),
+      ...(draft.format.encoding && { [encodingField]: draft.format.encoding }),
       file: packed,
       fileName,
     },
@@ -153,14 +152,16 @@ function uploadForm<Place, Item, Event>(spec: UnstoredImportSpec<Place, Item, Ev
         (await spec.reduce?.(visit, place, whole, sent)) ?? ok(whole);
       const pasted = spec.takesPaste ? sent.text('pasted') : '';
       if (pasted && file) return refuse({ field, code: 'FILE_UNREAD', sentence: uploadWords.notBoth[lang] });
-      const bytes = pasted
-        ? await readTableBytes(Buffer.from(pasted), { field: 'pasted', lang }, reduce)
-        : await readTableUpload(file, { field, lang, encoding: sentEncoding(sent) }, reduce);
-      if (!bytes.ok) return bytes;
-      const packed = bytes.value.length > bytesMax ? null : deflateSync(bytes.value).toString('base64url');
+      const format = sentFormat(sent);
+      const table = pasted
+        ? await readTableBytes(Buffer.from(pasted), { field: 'pasted', lang, format }, reduce)
+        : await readTableUpload(file, { field, lang, format }, reduce);
+      if (!table.ok) return table;
+      const { bytes } = table.value;
+      const packed = bytes.length > bytesMax ? null : deflateSync(bytes).toString('base64url');
       if (packed === null || packed.length > packedMax)
         return refuse({ field, code: 'FILE_UNREAD', sentence: uploadWords.tooLarge[lang] });
-      const draft = draftOf(visit, place, bytes.value, sent);
+      const draft = draftOf(visit, place, table.value, sent);
       const read = await readDraft(spec, visit, draft, sent);
       return ok(
         await draw(spec, visit, draft, {
@@ -184,15 +185,8 @@ export async function postUnstored<Place, Item, Event>(
   const place = await spec.load(visit);
   const sent = await visit.form();
   const packed = sent.text('file');
-  const draft = draftOf(visit, place, unpack(packed), sent);
-  const readAgain = (): Promise<ReadDraft> =>
-    readDraft(spec, visit, draft, sent).catch((error: unknown) => {
-      if (!(error instanceof SheetFault)) throw error;
-      throw new Stop('BODY_UNREADABLE', {
-        fr: sheetFaultSentence(error, 'fr'),
-        en: sheetFaultSentence(error, 'en'),
-      });
-    });
+  const draft = draftOf(visit, place, { bytes: unpack(packed), format: sentFormat(sent) }, sent);
+  const readAgain = (): Promise<ReadDraft> => readDraft(spec, visit, draft, sent).catch(stopIfUnreadable);
   let read: ReadDraft;
   try {
     read = await readAgain();
@@ -234,13 +228,13 @@ export async function importUnpreviewed<Place, Item, Event>(
   const place = await spec.load(visit);
   const sent = await visit.form();
   const refused = ({ body, headers }: Response): Response => new Response(body, { status: 422, headers });
-  const bytes = await readTableBytes(
+  const table = await readTableBytes(
     whole,
-    { field: spec.names.file, lang: visit.lang },
+    { field: spec.names.file, lang: visit.lang, format: sentFormat(sent) },
     async (all) => (await spec.reduce?.(visit, place, all, sent)) ?? ok(all),
   );
-  if (!bytes.ok) {
-    const faults = faultsOf(bytes.refusals, spec.refusals, { lang: visit.lang, fields: [], values: {} });
+  if (!table.ok) {
+    const faults = faultsOf(table.refusals, spec.refusals, { lang: visit.lang, fields: [], values: {} });
     const notice = faults.map((fault) => fault.code).join(' ');
     return refused(
       await uploadForm({ ...spec, page: (...shown) => ({ ...spec.page(...shown), closed: notice }) }).show(
@@ -248,14 +242,15 @@ export async function importUnpreviewed<Place, Item, Event>(
       ),
     );
   }
-  const draft = draftOf(visit, place, bytes.value, sent);
+  const draft = draftOf(visit, place, table.value, sent);
   const { plan } = await withPlan(spec, visit, draft, await readDraft(spec, visit, draft, sent));
   const confirmed = new URLSearchParams(
     Object.keys(sent.values).flatMap((name) =>
       sent.all(name).map((value): [string, string] => [name, value]),
     ),
   );
-  confirmed.set('file', deflateSync(bytes.value).toString('base64url'));
+  confirmed.set('file', deflateSync(draft.bytes).toString('base64url'));
+  confirmed.set('separator', draft.format.separator ?? '');
   confirmed.set('act', 'import');
   confirmed.set('seen', plan ? planHash(plan) : '');
   const answer = await postUnstored(spec, { ...visit, form: () => Promise.resolve(formOf(confirmed)) });

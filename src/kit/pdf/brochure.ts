@@ -1,6 +1,7 @@
 // A document made to be handed out, such as an annual report: a full cover, large figures, logos and a map.
 
 import type { Lang } from '../base/i18n.ts';
+import type { MarkdownReading } from '../formats/markdown-tree.ts';
 import type { PdfBar, PdfBlock, PdfDocument, PdfFact } from './pdf-document.ts';
 import type { DrawnSlide } from './slide-shapes.ts';
 
@@ -139,7 +140,13 @@ export type BrochureBlock =
   /** In a PDF, the title and the blocks before it make the first page, in place of a cover. */
   | { readonly kind: 'endOfBrief' }
   /** The opening text, in larger type, and who signs it. */
-  | { readonly kind: 'foreword'; readonly text: string; readonly lang: Lang; readonly by: string }
+  | {
+      readonly kind: 'foreword';
+      readonly text: string;
+      readonly lang: Lang;
+      readonly by: string;
+      readonly reading?: MarkdownReading;
+    }
   /** An annex in small type. */
   | {
       readonly kind: 'notes';
@@ -243,7 +250,7 @@ export function plainBlocks(
     }
     case 'foreword':
       return [
-        { kind: 'markdown', text: block.text, lang: block.lang },
+        { kind: 'markdown', text: block.text, lang: block.lang, reading: block.reading },
         ...(block.by ? [{ kind: 'quote', text: block.by } as const] : []),
       ];
     case 'stories':

@@ -192,7 +192,7 @@ function blocksData(
           sticky: block.keepWithNext,
         };
       case 'foreword': {
-        const parts = markdownTree(block.text).flatMap((node) => markdown(node, 1));
+        const parts = markdownTree(block.text, block.reading).flatMap((node) => markdown(node, 1));
         return { kind: block.kind, lang: block.lang, blocks: parts, by: set(block.by) };
       }
       case 'figures':

@@ -8,9 +8,14 @@ const pointMax = 6 * lineLength;
 /** The space between two points, in lines. */
 const gap = 0.7;
 
-/** Its paragraphs and list items, without their marks. */
+/** Its paragraphs and list items, without their marks. A numbered item keeps its number. */
 export function plainTexts(node: MarkdownNode): string[] {
-  if (node.kind === 'list') return node.items.flat().flatMap(plainTexts);
+  if (node.kind === 'list')
+    return node.items.flatMap((item, rank) =>
+      item
+        .flatMap(plainTexts)
+        .map((text, at) => (node.start === null || at > 0 ? text : `${node.start + rank}. ${text}`)),
+    );
   const text = node.runs.map((run) => run.text).join('');
   return [text.replaceAll('\n', ' ').trim()].filter(Boolean);
 }

@@ -1,20 +1,25 @@
 import { CsvQuoteOpen, type CsvRecord, CsvRecords } from '../formats/csv-records.ts';
 import type { DecodedText } from './decode-text.ts';
-import { detectSeparator, separatorLine } from './separator.ts';
+import { characterOf, detectSeparator, type Separator, separatorLine } from './separator.ts';
 import { type Sheet, SheetFault, type SheetRow, sheetLimits } from './sheet.ts';
 
 const headLength = 64_000;
 /** A spreadsheet program may save its whole grid, as empty cells. */
 const gridRows = 1_048_576;
 
-/** A table in text (RFC 4180), with its separator detected. Without a limit on rows, it has none on cells. */
-export async function openCsv(text: DecodedText, name: string, rowsMax: number): Promise<Sheet> {
+/** A table in text (RFC 4180), with its separator as `named` or detected. Without a limit on rows, it has none on cells. */
+export async function openCsv(
+  text: DecodedText,
+  name: string,
+  rowsMax: number,
+  named?: Separator,
+): Promise<Sheet> {
   let head = '';
   for await (const piece of text.pieces()) {
     head += piece;
     if (head.length >= headLength) break;
   }
-  const separator = detectSeparator(head.slice(0, headLength));
+  const separator = named ? characterOf(named) : detectSeparator(head.slice(0, headLength));
   const firstLine = separatorLine.test(head) ? 2 : 1;
   return {
     name,

@@ -64,10 +64,9 @@ test('a text that is not UTF-8 is asked about with one of its lines, then read a
     ['windows-1252 Élan;Die', 'macintosh …lan;Die', 'cp850 ╔lan;Die'],
     null,
   ]);
-  const seen = await lookAtSheets(
-    packedZip({ 'a.csv': 'Nom\nÉon', 'b.csv': Buffer.from(bytes) }),
-    'windows-1252',
-  );
+  const seen = await lookAtSheets(packedZip({ 'a.csv': 'Nom\nÉon', 'b.csv': Buffer.from(bytes) }), {
+    encoding: 'windows-1252',
+  });
   assert.equal(seen.notes.encoding, 'windows-1252');
   assert.deepEqual(
     seen.sheets.map(({ head }) => head.at(-1)?.cells),
@@ -81,11 +80,11 @@ test('the line that is shown tells ISO-8859-15 from Windows-1252, if one does', 
 });
 
 test('a byte-order mark is believed, and UTF-16 without one is asked about', async () => {
-  const marked = await lookAtSheets(utf16(table(';', '\n'), 'be', 'marked'), 'windows-1252');
+  const marked = await lookAtSheets(utf16(table(';', '\n'), 'be', 'marked'), { encoding: 'windows-1252' });
   assert.deepEqual(marked.sheets[0]?.head, expected);
   const bare = utf16(table(';', '\n'), 'le', 'bare');
   assert.deepEqual(await questionOn(bare), [['utf-16le Nom;Ville'], null]);
-  assert.deepEqual((await lookAtSheets(bare, 'utf-16le')).sheets[0]?.head, expected);
+  assert.deepEqual((await lookAtSheets(bare, { encoding: 'utf-16le' })).sheets[0]?.head, expected);
 });
 
 test('two lists pasted together: the question names the line at which the encoding changes', async () => {

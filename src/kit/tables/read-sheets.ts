@@ -1,11 +1,11 @@
 import { TemporaryFile } from '../files/temporary-file.ts';
 import { type ByteSource, type FileBytes, partOf, sourceOf } from './byte-source.ts';
 import { decodeText } from './decode-text.ts';
-import type { Encoding } from './encoding.ts';
 import { Budget } from './grid.ts';
 import { filledCount } from './layout.ts';
 import { noNotes, type ReadingNotes, type Sheet, SheetFault, type SheetRow, sheetLimits } from './sheet.ts';
 import { type StoredRows, storeSheetRows } from './stored-rows.ts';
+import type { TextFormat } from './text-format.ts';
 import { type Allowance, type Archive, isZip, openZip } from './zip.ts';
 
 /**
@@ -15,7 +15,7 @@ import { type Allowance, type Archive, isZip, openZip } from './zip.ts';
  */
 export function openSheets(
   bytes: FileBytes,
-  encoding?: Encoding,
+  format: TextFormat = {},
   rowsMax: number = sheetLimits.rows,
   unpacked: TemporaryFile = new TemporaryFile('table'),
 ): Promise<Sheet[]> {
@@ -27,7 +27,7 @@ export function openSheets(
     new Budget(withHead, unpacked),
     { bytes: sheetLimits.expandedBytes },
     withHead,
-    encoding,
+    format,
   );
 }
 
@@ -37,15 +37,17 @@ async function open(
   budget: Budget,
   allowance: Allowance,
   rowsMax: number,
-  encoding: Encoding | undefined,
+  format: TextFormat,
   depth = 0,
 ): Promise<Sheet[]> {
   const start = bytes.read(0, 4);
   const signature = start.toString('hex');
   if (signature === 'd0cf11e0') throw new SheetFault('SHEET_OLD_EXCEL');
   if (signature === '25504446') throw new SheetFault('SHEET_NOT_TEXT');
-  if (!isZip(start))
-    return [await (await import('./read-csv.ts')).openCsv(await decodeText(bytes, encoding), name, rowsMax)];
+  if (!isZip(start)) {
+    const { openCsv } = await import('./read-csv.ts');
+    return [await openCsv(await decodeText(bytes, format.encoding), name, rowsMax, format.separator)];
+  }
   const archive = await openZip(bytes, allowance);
   const sheets = await openWorkbook(archive, budget);
   if (sheets !== null)
@@ -64,7 +66,7 @@ async function open(
         budget,
         allowance,
         rowsMax,
-        encoding,
+        format,
         depth + 1,
       ),
     );
@@ -109,6 +111,8 @@ export interface SheetHead {
 export interface SheetsSeen {
   readonly sheets: readonly SheetHead[];
   readonly notes: ReadingNotes;
+  /** As it was named. Imports stored by release 0.11 or earlier lack it. */
+  readonly format?: TextFormat;
 }
 
 export const headRows = 40;
@@ -124,12 +128,12 @@ export interface StoredSheets {
 /** Reads a whole file once, or `only` the sheet of that name, and keeps its rows out of memory. Throws a `SheetFault`. */
 export async function storeSheets(
   bytes: FileBytes,
-  encoding?: Encoding,
+  format: TextFormat = {},
   only?: string,
 ): Promise<StoredSheets> {
   const [unpacked, file] = [new TemporaryFile('table'), new TemporaryFile('table')];
   try {
-    const opened = await openSheets(bytes, encoding, sheetLimits.rows, unpacked);
+    const opened = await openSheets(bytes, format, sheetLimits.rows, unpacked);
     const sheets: SheetHead[] = [];
     const rows = new Map<string, StoredRows>();
     for (const sheet of opened.filter(({ name }) => name === (only ?? name))) {
@@ -139,9 +143,8 @@ export async function storeSheets(
     }
     if (only === undefined && sheets.every((sheet) => sheet.rowCount === 0))
       throw new SheetFault('SHEET_EMPTY');
-    // The notes keep the named encoding, even if only a later file of a zip needed it.
-    const noted = opened.find(({ notes }) => notes.encoding === encoding) ?? opened[0];
-    return { seen: { sheets, notes: noted?.notes ?? noNotes }, rows };
+    const noted = opened.find(({ notes }) => notes.encoding === format.encoding) ?? opened[0];
+    return { seen: { sheets, notes: noted?.notes ?? noNotes, format }, rows };
   } catch (error) {
     await file.close();
     throw error;
@@ -184,6 +187,6 @@ async function storeSheet(sheet: Sheet, file: TemporaryFile): Promise<{ head: Sh
 }
 
 /** The sheets of a file, how many rows each has, and the first of them. Throws a `SheetFault`. */
-export async function lookAtSheets(bytes: FileBytes, encoding?: Encoding): Promise<SheetsSeen> {
-  return (await storeSheets(bytes, encoding)).seen;
+export async function lookAtSheets(bytes: FileBytes, format: TextFormat = {}): Promise<SheetsSeen> {
+  return (await storeSheets(bytes, format)).seen;
 }

@@ -32,7 +32,7 @@ export interface OpenTable {
 
 /** The table of a file, for callers that do not ask which sheet and header to take. Throws a `SheetFault`. */
 export async function openTable(bytes: Uint8Array, options: TableOptions): Promise<OpenTable> {
-  const sheets = await openSheets(bytes, options.encoding, options.rowsMax);
+  const sheets = await openSheets(bytes, { encoding: options.encoding }, options.rowsMax);
   const visible = sheets.filter((sheet) => !sheet.hidden);
   const found: { sheet: Sheet; header: SheetRow; known: number }[] = [];
   for (const sheet of visible.length > 0 ? visible : sheets) {

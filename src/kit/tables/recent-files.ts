@@ -1,8 +1,8 @@
 // An import reads its file at the upload, on the page of columns and at its post. The rows are kept between those steps.
 import { createCache } from '../cache/cache.ts';
 import { temporaryCopy } from '../files/temporary-file.ts';
-import type { Encoding } from './encoding.ts';
 import { type StoredSheets, storeSheets } from './read-sheets.ts';
+import type { TextFormat } from './text-format.ts';
 
 type OpenFile = () => AsyncIterable<Uint8Array> | Promise<AsyncIterable<Uint8Array>>;
 
@@ -13,27 +13,27 @@ const keptMs = 10 * 60_000;
 export function recentSheets(
   sha256: string,
   open: OpenFile,
-  encoding?: Encoding,
+  format?: TextFormat,
   only?: string,
 ): Promise<StoredSheets> {
-  const whole = keyOf(sha256, encoding);
+  const whole = keyOf(sha256, format);
   const key = only === undefined || recent.peek(whole) ? whole : `${whole} ${only}`;
   return recent.get(key, '', async () => {
     const file = await temporaryCopy(await open());
-    const sheets = await storeSheets(file, encoding, only).finally(() => file.close());
+    const sheets = await storeSheets(file, format, only).finally(() => file.close());
     forgetLater(key);
     return sheets;
   });
 }
 
 /** An upload is always read, so that its time does not tell whether somebody else has just sent the same file. */
-export function uploadedSheets(sha256: string, open: OpenFile, encoding?: Encoding): Promise<StoredSheets> {
-  recent.delete(keyOf(sha256, encoding));
-  return recentSheets(sha256, open, encoding);
+export function uploadedSheets(sha256: string, open: OpenFile, format?: TextFormat): Promise<StoredSheets> {
+  recent.delete(keyOf(sha256, format));
+  return recentSheets(sha256, open, format);
 }
 
-function keyOf(sha256: string, encoding?: Encoding): string {
-  return `${sha256}/${encoding ?? ''}`;
+function keyOf(sha256: string, { encoding = 'utf-8', separator }: TextFormat = {}): string {
+  return `${sha256}/${encoding}/${separator ?? ''}`;
 }
 
 /** Apart, so that the timer holds nothing but the key. */

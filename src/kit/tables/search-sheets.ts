@@ -8,7 +8,7 @@ export async function sheetsHold(file: FileBytes, texts: readonly string[]): Pro
   const isAscii = texts.every((text) => /^\p{ASCII}*$/u.test(text));
   for (const encoding of encodings)
     try {
-      const sheets = await openSheets(file, encoding);
+      const sheets = await openSheets(file, { encoding });
       for (const sheet of sheets)
         for await (const { cells } of sheet.rows()) {
           const line = cells.join(' ').toLowerCase();

@@ -39,7 +39,7 @@ test('a list goes on after a paragraph or in another list of its definition, unt
     defined(1, level(0, 'decimal', '%1.'), level(1, 'bullet', 'o')) + list(2, 1) + list(3, 1, restart);
   const body =
     item('A', 1) + item('a', 1, 1) + paragraph('Texte') + item('B', 2) + item('C', 3) + item('D', 3);
-  assertImport(body, '1. A\n   - a\n\nTexte\n\n2. B\n\n1) C\n2) D', [], { parts: { numbering } });
+  assertImport(body, '1. A\n   - a\n\nTexte\n\n2. B\n\n1. C\n2. D', [], { parts: { numbering } });
 });
 
 test('a number that takes its chapter from another list is announced', () => {

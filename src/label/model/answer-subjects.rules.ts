@@ -69,11 +69,11 @@ export function proseOn(answers: readonly AnswerOnSubjects[], ...wanted: readonl
     .map(textOf);
 }
 
-/** Whole sentences: one that only introduces a list is left out. */
+/** Whole sentences: one that only introduces a list is left out. A number such as « 2014. » stays with the sentence that it opens. */
 export function sentencesOf(paragraph: string): string[] {
   return paragraph
     .replace(/[ \n]+/g, ' ')
-    .split(/(?<=(?<!(?<!\p{L})(?:\p{Lu}|Mme|MM|Dr|Pr|St|cf|ex))[.!?]) (?=\p{Lu})/u)
+    .split(/(?<=(?<!(?<!\p{L})(?:\p{Lu}|Mme|MM|Dr|Pr|St|cf|ex))[.!?])(?<!(?:^|[.!?:] )\d+\.) (?=\p{Lu})/u)
     .map((one) => one.trim())
     .filter((one) => /[^:]$/.test(one));
 }

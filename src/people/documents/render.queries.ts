@@ -25,7 +25,7 @@ export async function renderSource(
 function asBefore09(document: DocumentSource['document']): DocumentSource['document'] {
   const cut = <Block extends DossierBlock>(block: Block): Block =>
     block.kind === 'markdown' || block.kind === 'writtenText'
-      ? { ...block, reading: { ...block.reading, cutsDeepLists: true } }
+      ? { ...block, reading: { ...block.reading, cutsDeepLists: true, renumbersLists: true } }
       : block;
   if (isDossier(document)) return { ...document, issuedBefore09: true, blocks: document.blocks.map(cut) };
   return { ...document, issuedBefore09: true, blocks: document.blocks.map(cut) };

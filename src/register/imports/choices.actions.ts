@@ -8,9 +8,11 @@ import type { Tx } from '#kit/db/database.ts';
 import { unpackSheets } from '#kit/imports/packed-columns.ts';
 import { type ChosenRows, readRows } from '#kit/imports/rows.ts';
 import type { Choices, ImportTarget } from '#kit/imports/target.ts';
-import { type Encoding, encodingNamed } from '#kit/tables/encoding.ts';
+import { encodingNamed } from '#kit/tables/encoding.ts';
 import type { SheetHead, SheetsSeen, StoredSheets } from '#kit/tables/read-sheets.ts';
 import { recentSheets } from '#kit/tables/recent-files.ts';
+import { characterOf, separators } from '#kit/tables/separator.ts';
+import type { TextFormat } from '#kit/tables/text-format.ts';
 import { importFieldNames } from '#register/actors/actors/fields.messages.ts';
 import { actorFields } from '#register/actors/fields/queries.ts';
 import { importedIndicators } from '#register/actors/figures/built-in.rules.ts';
@@ -24,12 +26,12 @@ import type { ImportNow } from './queries.ts';
 export function sheetsOfFile(
   ctx: Ctx,
   sha256: string,
-  encoding?: Encoding,
+  format?: TextFormat,
   only?: string,
 ): Promise<StoredSheets> {
   const open = async (): Promise<ReadableStream<Uint8Array>> =>
     present(await ctx.files.get(sha256), 'the file of an import is in the store');
-  return recentSheets(sha256, open, encoding, only);
+  return recentSheets(sha256, open, format, only);
 }
 
 /** The cells of an export are compared with what is stored, so they stay as they are. */
@@ -43,10 +45,13 @@ export const unpackedSheets = memoize(
 );
 
 /** An import stored before release 0.11 may have a text of two encodings, or a zip of which only the first file was noted. */
-export function encodingOf({ notes, sheets }: SheetsSeen): Encoding | undefined {
+export function formatOf({ format, notes, sheets }: SheetsSeen): TextFormat {
+  if (format) return format;
   const noted = encodingNamed(notes.encoding);
-  if (noted && noted !== 'utf-8') return noted;
-  return notes.encoding === 'mixed' || sheets.length > 1 ? 'windows-1252' : undefined;
+  if (sheets.length > 1) return { encoding: noted && noted !== 'utf-8' ? noted : 'windows-1252' };
+  // Its columns were chosen with the separator that its release detected.
+  const separator = separators.find((one) => characterOf(one) === notes.separator);
+  return { encoding: noted ?? 'windows-1252', separator };
 }
 
 /** The rows of an import's file below the chosen header. Throws a `SheetFault` when there are too many. */
@@ -60,7 +65,7 @@ export async function rowsOfFile(
     draft.seen.sheets.find((one) => one.name === sheet),
     'the chosen sheet is in the file',
   );
-  const file = await sheetsOfFile(ctx, draft.fileSha256, encodingOf(draft.seen), sheet);
+  const file = await sheetsOfFile(ctx, draft.fileSha256, formatOf(draft.seen), sheet);
   return readRows(head.unpacked ? await unpackedSheets(file) : file, target, head, headerLine);
 }
 

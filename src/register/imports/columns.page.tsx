@@ -3,7 +3,13 @@ import { formatDay } from '#kit/dates/instant.ts';
 import { redirect } from '#kit/http/answers.ts';
 import { type Form, formOf } from '#kit/http/form.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { type ChoiceFault, isAboutHeader, questionFault, sentColumns } from '#kit/imports/answers.ts';
+import {
+  type ChoiceFault,
+  changesSeparator,
+  isAboutHeader,
+  questionFault,
+  sentColumns,
+} from '#kit/imports/answers.ts';
 import { choicesPage } from '#kit/imports/choices-page.tsx';
 import { choicesSeen, undoesOtherChoices } from '#kit/imports/choices-seen.ts';
 import { samplesOf } from '#kit/imports/column-values.ts';
@@ -58,6 +64,7 @@ import { privateAmountNotes } from './proposals/private-amounts.rules.ts';
 import { type ImportNow, importOfFile } from './queries.ts';
 import { ActorsQuestions, FactsQuestions } from './questions.component.tsx';
 import { importStepsWords } from './steps.messages.ts';
+import { changeSeparator } from './upload.page.tsx';
 import { carriedAnswers } from './versions/answers.rules.ts';
 import { askReplaced } from './versions/question.page.ts';
 import { correctedList, replacesField } from './versions/replaced.rules.ts';
@@ -311,6 +318,7 @@ export const postColumns: Screen = async (visit) => {
   const { one, actors, earlier } = draft;
   if (one.seen.sheets.length === 0) return redirect(visit, `${importsPath}/${one.id}`);
   const form = await visit.form();
+  if (changesSeparator(form) && mayImport(one.state, 'judge')) return changeSeparator(visit, one, form);
   const named = form.text('contenu') || (hasColumns(form) ? actors.name : null);
   const target = await targetOf(visit, draft, named);
   if (target === 'people') return peopleFilePage(visit, one, 422);
@@ -388,7 +396,7 @@ async function draw(
     kicker: `${i.number(one.number)}, ${one.source.title}`,
     crumbs: importCrumbs(visit, { path: `${importsPath}/${one.id}`, label: i.number(one.number) }),
     review: view,
-    sheets: one.seen.sheets,
+    seen: one.seen,
     faults,
     sent,
     form: {
@@ -408,7 +416,7 @@ async function draw(
       <>
         <SameFile visit={visit} before={await importOfFile(visit.ctx, one.territoryId, one.fileSha256)} />
         {await perimeterOffer(visit, one.id)}
-        <FileNotes visit={visit} seen={one.seen} />
+        <FileNotes lang={lang} seen={one.seen} />
         {await privateTagsNotices(visit, one, view)}
         {notes.map((note) => (
           <Notice key={note.en} kind="info" text={note[lang]} />

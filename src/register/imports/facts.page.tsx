@@ -16,7 +16,7 @@ import { shownField, skipsPage } from '#kit/imports/questions.ts';
 import { answeredChoices, hasColumns } from '#kit/imports/review.ts';
 import { progressField } from '#kit/jobs/job-request.ts';
 import { reportProgress, takeTurn } from '#kit/jobs/progress.ts';
-import { sentEncoding } from '#kit/tables/encoding.ts';
+import { sentFormat } from '#kit/tables/text-format.ts';
 import { sheetKindOf, tableExtensions, tableUpload } from '#kit/tables/upload.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
@@ -112,7 +112,7 @@ export const uploadForm: ActScreens = actScreens({
   act: async (visit, { sources }, { form, files: [file], once }) => {
     const { ctx, viewer, lang } = visit;
     if (file === undefined) return refuse({ field: 'files', code: 'FILE_MISSING' as const });
-    const seen = await readSheets(file, lang, sentEncoding(form));
+    const seen = await readSheets(file, lang, sentFormat(form));
     if (!seen.ok) return refuse(...seen.refusals.map((one) => ({ ...one, field: 'files' })));
     const kept = await keepFile(ctx, viewer, file, sheetKindOf(file.type));
     const source = fullSource(sourceGiven(form), sources);

@@ -14,8 +14,7 @@ import { factImportWords } from './facts.messages.ts';
 import type { EarlierImport, ImportNow } from './queries.ts';
 
 /** How a file was understood: encoding, separator and sheets. */
-export function FileNotes({ visit, seen }: { visit: Visit; seen: SheetsSeen }) {
-  const { lang } = visit;
+export function FileNotes({ lang, seen }: { lang: Lang; seen: SheetsSeen }) {
   const w = inLang(importWords, lang);
   const { encoding, separator } = seen.notes;
   const sheets = seen.sheets.map(({ name, hidden, rowCount }) =>
@@ -57,7 +56,12 @@ export function FileLeftOut({ lang, one, choices }: LeftOutProps): VNode | null 
     sheet.head.filter(({ line }) => line <= headerLine).length + (unitRow(sheet.head, headerLine) ? 1 : 0);
   const read = Object.values(one.judged.counts).reduce((sum, count) => sum + count, 0);
   const filteredOut = choices.columns.some(({ keep }) => keep) ? sheet.rowCount - above - read : 0;
-  return <LeftOut lang={lang} sheet={sheet} choices={choices} filteredOut={filteredOut} />;
+  return (
+    <>
+      {one.state === 'draft' && <FileNotes lang={lang} seen={one.seen} />}
+      <LeftOut lang={lang} sheet={sheet} choices={choices} filteredOut={filteredOut} />
+    </>
+  );
 }
 
 /** Warns that the same file was imported before. */

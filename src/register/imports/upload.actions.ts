@@ -12,9 +12,9 @@ import type { IncomingFile } from '#kit/files/incoming-file.ts';
 import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Choices } from '#kit/imports/target.ts';
-import type { Encoding } from '#kit/tables/encoding.ts';
 import type { SheetsSeen } from '#kit/tables/read-sheets.ts';
 import { SheetFault } from '#kit/tables/sheet.ts';
+import type { TextFormat } from '#kit/tables/text-format.ts';
 import type { SheetKind } from '#kit/tables/upload.ts';
 import { importPermissions } from '#register/actors/core/permissions.ts';
 import type { ImportSource } from '#register/actors/model/import-plan.rules.ts';
@@ -97,7 +97,7 @@ export async function startImport(
     readonly source: Partial<GivenSource>;
     readonly once: string;
     readonly seen?: SheetsSeen;
-    readonly encoding?: Encoding | undefined;
+    readonly format?: TextFormat;
     /** Of the draft that this one replaces. */
     readonly choices?: Choices | null;
   },
@@ -111,7 +111,7 @@ export async function startImport(
     civilDay(at),
   );
   const refusals: StartRefusal[] = sourceFaults(source, civilDay(at));
-  const looked = given.seen ? ok(given.seen) : await lookAt(ctx, file, given.encoding);
+  const looked = given.seen ? ok(given.seen) : await lookAt(ctx, file, given.format);
   if (!looked.ok) refusals.push(...looked.refusals);
   if (!looked.ok || file === null || refusals.length > 0) return { ok: false, refusals };
   const id = newId(at);
@@ -140,12 +140,12 @@ export async function startImport(
 async function lookAt(
   ctx: Ctx,
   file: KeptFile | null,
-  encoding?: Encoding,
+  format?: TextFormat,
 ): Promise<Result<SheetsSeen, StartRefusal>> {
   if (file === null || !(await isStored(ctx.files, file.sha256)))
     return { ok: false, refusals: [{ field: 'file', code: 'FILE_MISSING' }] };
   try {
-    return ok((await unpackedSheets(await sheetsOfFile(ctx, file.sha256, encoding))).seen);
+    return ok((await unpackedSheets(await sheetsOfFile(ctx, file.sha256, format))).seen);
   } catch (error) {
     if (!(error instanceof SheetFault)) throw error;
     return { ok: false, refusals: [error] };

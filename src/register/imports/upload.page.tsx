@@ -6,21 +6,26 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { WordedRefusal } from '#kit/forms/faults.ts';
+import { idempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
+import { redirect } from '#kit/http/answers.ts';
+import type { Form } from '#kit/http/form.ts';
+import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { stopIfUnreadable } from '#kit/imports/upload.ts';
 import { progressField } from '#kit/jobs/job-request.ts';
 import { reportProgress, takeTurn } from '#kit/jobs/progress.ts';
-import { type Encoding, encodingField, sentEncoding } from '#kit/tables/encoding.ts';
 import { sheetFaultSentence } from '#kit/tables/messages.ts';
 import type { SheetsSeen } from '#kit/tables/read-sheets.ts';
 import { uploadedSheets } from '#kit/tables/recent-files.ts';
 import { SheetFault } from '#kit/tables/sheet.ts';
+import { sentFormat, type TextFormat } from '#kit/tables/text-format.ts';
 import { sheetKindOf, tableExtensions, tableUpload } from '#kit/tables/upload.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { givenSource, listSourceQuestions } from '#register/actors/sources/form.page.ts';
 import { importFaultWords, importWords } from '#register/actors/sources/messages.ts';
-import { encodingOf, unpackedSheets } from './choices.actions.ts';
+import { formatOf, unpackedSheets } from './choices.actions.ts';
 import { draftChoices } from './choices.queries.ts';
 import { FactsLayouts, FileNotes, SameFile } from './file-notes.component.tsx';
 import { importCrumbs, importsPath } from './layout.page.tsx';
@@ -32,6 +37,7 @@ import {
   fileOfImport,
   findImport,
   findKeptFile,
+  type ImportNow,
   importOfFile,
   type KeptFile,
 } from './queries.ts';
@@ -43,7 +49,7 @@ const newPath = `${importsPath}/nouveau`;
 interface ReadFile {
   readonly file: KeptFile;
   readonly seen: SheetsSeen;
-  readonly encoding: Encoding | undefined;
+  readonly format: TextFormat;
   /** Where the columns are chosen, when there is no source to ask for. */
   readonly next?: string;
 }
@@ -76,13 +82,13 @@ const fileForm = declareForm<null, keyof typeof importFaultWords, ReadFile>({
   act: async (visit, _, { files: [file], form, once }) => {
     const { ctx, viewer, lang } = visit;
     if (!file) return refuse({ field: 'file', code: 'FILE_MISSING' as const });
-    const encoding = sentEncoding(form);
-    const seen = await readSheets(file, lang, encoding);
+    const format = sentFormat(form);
+    const seen = await readSheets(file, lang, format);
     if (!seen.ok) return seen;
     const read = {
       file: await keepFile(ctx, viewer, file, sheetKindOf(file.type)),
       seen: seen.value,
-      encoding,
+      format,
     };
     if (form.text('origin') !== 'own') return ok(read);
     const begun = await startImport(ctx, viewer, {
@@ -97,8 +103,8 @@ const fileForm = declareForm<null, keyof typeof importFaultWords, ReadFile>({
     return ok({ ...read, next: id && `${importsPath}/${id}/colonnes${query}` });
   },
   refusals: importFaultWords,
-  next: ({ file, seen, encoding, next }, visit) =>
-    next ?? sourceStep(visit, file, encoding).then((step) => drawSource(visit, step, seen)),
+  next: ({ file, seen, format, next }, visit) =>
+    next ?? sourceStep(visit, file, format).then((step) => drawSource(visit, step, seen)),
   back: () => newPath,
   files: tableUpload,
   fileField: 'file',
@@ -107,10 +113,10 @@ const fileForm = declareForm<null, keyof typeof importFaultWords, ReadFile>({
 export async function readSheets(
   file: IncomingFile,
   lang: Lang,
-  encoding?: Encoding,
+  format: TextFormat,
 ): Promise<Result<SheetsSeen, WordedRefusal>> {
   try {
-    const sheets = await uploadedSheets(file.sha256, () => createReadStream(file.path), encoding);
+    const sheets = await uploadedSheets(file.sha256, () => createReadStream(file.path), format);
     return ok((await unpackedSheets(sheets)).seen);
   } catch (error) {
     if (!(error instanceof SheetFault)) throw error;
@@ -120,7 +126,7 @@ export async function readSheets(
 
 interface SourceStep {
   readonly file: KeptFile | null;
-  readonly encoding: Encoding | undefined;
+  readonly format: TextFormat;
   readonly sources: readonly EarlierSource[];
   /** The id of the import that read this file without its source. */
   readonly uncited?: string;
@@ -130,8 +136,8 @@ function organisationOf({ viewer }: Visit): string {
   return viewer.acting?.organisationId ?? '';
 }
 
-async function sourceStep(visit: Visit, file: KeptFile | null, encoding?: Encoding): Promise<SourceStep> {
-  return { file, encoding, sources: await earlierSources(visit.ctx, organisationOf(visit)) };
+async function sourceStep(visit: Visit, file: KeptFile | null, format: TextFormat): Promise<SourceStep> {
+  return { file, format, sources: await earlierSources(visit.ctx, organisationOf(visit)) };
 }
 
 /** Where the list comes from. The file is already stored, so a refusal does not ask for it again. */
@@ -139,9 +145,9 @@ const sourceForm = declareForm<SourceStep, string, string>({
   load: async (visit) => {
     const form = await visit.form();
     const file = await findKeptFile(visit.ctx.db, organisationOf(visit), form.text('file'));
-    return { ...(await sourceStep(visit, file, sentEncoding(form))), uncited: form.text('uncited') };
+    return { ...(await sourceStep(visit, file, sentFormat(form))), uncited: form.text('uncited') };
   },
-  form: (visit, { file, encoding, sources, uncited }) => {
+  form: (visit, { file, format, sources, uncited }) => {
     const w = inLang(importWords, visit.lang);
     const choices = sources.map((one) => ({ value: one.importId, label: `${one.title} (${one.publisher})` }));
     const like: Question = {
@@ -158,7 +164,8 @@ const sourceForm = declareForm<SourceStep, string, string>({
         ...progressField,
         file: file?.id ?? '',
         ...(uncited && { uncited }),
-        ...(encoding && { [encodingField]: encoding }),
+        encoding: format.encoding ?? '',
+        separator: format.separator ?? '',
       },
       questions: [...(sources.length > 0 ? [like] : []), ...listSourceQuestions(visit.lang)],
       values: { readOn: civilDay(visit.ctx.now()) },
@@ -167,7 +174,7 @@ const sourceForm = declareForm<SourceStep, string, string>({
       data: { turbo: 'false' },
     };
   },
-  act: async ({ ctx, viewer, lang }, { file, encoding, sources, uncited = '' }, { form, once }) => {
+  act: async ({ ctx, viewer, lang }, { file, format, sources, uncited = '' }, { form, once }) => {
     const like = sources.find((one) => one.importId === form.text('like'));
     const typed = givenSource(form);
     const source = {
@@ -182,7 +189,7 @@ const sourceForm = declareForm<SourceStep, string, string>({
     const earlier = await findImport(ctx.db, viewer.acting?.organisationId ?? '', uncited);
     const draft = earlier?.state === 'draft' && earlier.fileSha256 === file?.sha256 ? earlier : undefined;
     const read = draft && { seen: draft.seen, choices: await draftChoices(ctx.db, draft) };
-    const begun = await startImport(ctx, viewer, { fileId: file?.id ?? '', source, once, encoding, ...read });
+    const begun = await startImport(ctx, viewer, { fileId: file?.id ?? '', source, once, format, ...read });
     if (begun.ok && draft) await abandonImport(ctx, viewer, draft.id);
     if (begun.ok) return begun;
     return refuse(
@@ -196,13 +203,34 @@ const sourceForm = declareForm<SourceStep, string, string>({
   back: () => importsPath,
 });
 
+/** Replaces a draft with one that reads its file with the separator that the form names, and answers with its page of columns. */
+export async function changeSeparator(visit: Visit, one: ImportNow, form: Form): Promise<Response> {
+  const { ctx, viewer } = visit;
+  const { url, published, licence } = one.source;
+  const begun = await startImport(ctx, viewer, {
+    fileId: found(await fileOfImport(ctx.db, one)).id,
+    source: { ...one.source, url: url ?? '', published: published ?? '', licence: licence ?? '' },
+    once: idempotencyKey(visit, `${form.text('once')} ${form.text('separator')}`, 100),
+    format: { ...formatOf(one.seen), separator: sentFormat(form).separator },
+  });
+  if (!begun.ok) {
+    const fault = begun.refusals.find((refusal) => refusal instanceof SheetFault);
+    return fault ? stopIfUnreadable(fault) : redirect(visit, importsPath);
+  }
+  await abandonImport(ctx, viewer, one.id);
+  return redirect(
+    visit,
+    `${importsPath}/${begun.value}/colonnes${form.text('confidential') && '?confidentiel'}`,
+  );
+}
+
 /** GET /acteurs/imports/nouveau. `?citer=` names an import, whose file is read again with its source. */
 export const showNewImport: Screen = async (visit) => {
   const { ctx, url } = visit;
   const one = await findImport(ctx.db, organisationOf(visit), url.searchParams.get('citer') ?? '');
   const file = one && (await fileOfImport(ctx.db, one));
   return file
-    ? drawSource(visit, { ...(await sourceStep(visit, file, encodingOf(one.seen))), uncited: one.id })
+    ? drawSource(visit, { ...(await sourceStep(visit, file, formatOf(one.seen))), uncited: one.id })
     : drawUpload(visit);
 };
 
@@ -237,7 +265,7 @@ async function drawSource(visit: Visit, step: SourceStep, seen?: SheetsSeen): Pr
       <>
         {seen && (
           <Notice kind="success" text={w.fileRead(file.name, w.rowsCount(rows, formatNumber(rows, lang)))}>
-            <FileNotes visit={visit} seen={seen} />
+            <FileNotes lang={lang} seen={seen} />
           </Notice>
         )}
         <SameFile visit={visit} before={await importOfFile(visit.ctx, organisationOf(visit), file.sha256)} />

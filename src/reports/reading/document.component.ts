@@ -296,8 +296,13 @@ export async function renderReport(
   const images = new Map<string, Buffer | null>();
   for (const hash of hashes) images.set(hash, await logoBytes(ctx, hash));
   const document = reportDocument(printed, { year: content.year, lang, site, images }, ctx.now());
+  const blocks = document.blocks.map((block) =>
+    block.kind === 'markdown' || block.kind === 'foreword'
+      ? { ...block, reading: { renumbersLists: issuedBefore09 } }
+      : block,
+  );
   return (format === 'pdf' ? renderPdf : renderDocx)(
-    { ...document, issuedBefore09 },
+    { ...document, blocks, issuedBefore09 },
     await coverHead(ctx, printed),
   );
 }

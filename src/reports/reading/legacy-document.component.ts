@@ -109,7 +109,7 @@ export function legacyDocument(
         : []),
       ...content.sections.flatMap((section): PdfBlock[] => [
         heading(section.title[lang]),
-        { kind: 'markdown', text: section.text[lang] },
+        { kind: 'markdown', text: section.text[lang], reading: { renumbersLists: true } },
         ...entryBlocks(section.entries, year, release, lang),
       ]),
       ...(entries.length > 0 ? annexBlocks(content, release, lang) : []),

@@ -14,11 +14,6 @@ export const encodingWords = {
     en: (line: string) =>
       `This file changes encoding at line ${line}: whichever you choose, some accents will be wrong. It is best to correct them in your spreadsheet program and upload the corrected file.`,
   },
-  choose: {
-    fr: 'Choisissez la ligne qui est écrite correctement.',
-    en: 'Choose the line that is written correctly.',
-  },
-  next: { fr: 'Continuer', en: 'Continue' },
   otherFile: { fr: 'Choisir un autre fichier', en: 'Choose another file' },
 } as const;
 

@@ -9,8 +9,6 @@ import type { UnknownEncoding } from '../../tables/decode-text.ts';
 import { encodingField } from '../../tables/encoding.ts';
 import { Notice } from '../../ui/notice.tsx';
 import { page } from '../../ui/page.tsx';
-import { BoxList } from '../boxes.tsx';
-import { ErrorSummary } from '../fields.tsx';
 import { IdempotencyKey } from '../idempotency-key.tsx';
 import { keepFile } from '../kept-pictures.ts';
 import { encodingNames, encodingWords } from './messages.ts';
@@ -21,12 +19,6 @@ interface Asked {
   readonly upload?: { readonly field: string; readonly file: IncomingFile } | undefined;
   /** Where the answer goes, if not to the request's address. */
   readonly path?: string;
-}
-
-/** Excel for Windows, unless the file cannot be wholly in its encoding. */
-function proposal({ readings, changesAt }: UnknownEncoding): string {
-  const windows = readings.find(({ encoding }) => encoding === 'windows-1252');
-  return windows && changesAt === null && !windows.text.includes('\ufffd') ? windows.encoding : '';
 }
 
 /** Answers a post with 422: the page, or the question in JSON for a program that asks for it. */
@@ -46,11 +38,6 @@ export async function askEncoding(
     const message = [w.question, warning].filter(Boolean).join(' ');
     return Response.json({ questions: [{ field: encodingField, message, options }] }, { status, headers });
   }
-  const state = {
-    values: { [encodingField]: proposal(unknown) },
-    // The button sends the field, empty, after the chosen reading.
-    faults: posted && encodingField in posted.values ? [{ field: encodingField, code: w.choose }] : [],
-  };
   const address = visit.url.pathname + visit.url.search;
   const kept = upload && (await keepFile(visit, upload.field, upload.file));
   const carried = Object.keys(posted?.values ?? {})
@@ -73,27 +60,30 @@ export async function askEncoding(
         {[...carried, ...(kept ? [[kept.box, kept.secret]] : [])].map(([name, value]) => (
           <input key={`${name} ${value}`} type="hidden" name={name} value={value} />
         ))}
-        <ErrorSummary lang={lang} state={state} sentences={{}} />
         {warning && <Notice kind="warning" text={warning} />}
-        <BoxList
-          id={`f-${encodingField}`}
-          name={encodingField}
-          type="radio"
-          label={w.question}
-          hint={w.hint}
-          state={state}
-          choices={readings.map(({ encoding, text }) => ({
-            value: encoding,
-            label: text,
-            hint: encodingNames[encoding][lang],
-          }))}
-        />
-        <div class="form-actions">
-          <button type="submit" class="button" name={encodingField} value="">
-            {w.next}
-          </button>
-          {kept && <a href={address}>{w.otherFile}</a>}
-        </div>
+        <fieldset class="field">
+          <legend>{w.question}</legend>
+          <p class="field-hint">{w.hint}</p>
+          <div class="stack">
+            {readings.map(({ encoding, text }) => (
+              <button
+                key={encoding}
+                type="submit"
+                class="button encoding-reading"
+                data-kind="secondary"
+                name={encodingField}
+                value={encoding}
+              >
+                <span>{text}</span> <small>{encodingNames[encoding][lang]}</small>
+              </button>
+            ))}
+          </div>
+        </fieldset>
+        {kept && (
+          <p>
+            <a href={address}>{w.otherFile}</a>
+          </p>
+        )}
       </form>
     ),
   });

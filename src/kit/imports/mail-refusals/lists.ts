@@ -1,9 +1,9 @@
 // Newsletter tools export an audience as several lists: subscribed, unsubscribed and bounced.
 
 import { csvLine } from '../../formats/csv.ts';
-import type { Encoding } from '../../tables/encoding.ts';
 import { type SheetHead, storeSheets } from '../../tables/read-sheets.ts';
 import { type SheetRow, sheetLimits } from '../../tables/sheet.ts';
+import type { TextFormat } from '../../tables/text-format.ts';
 import { headerOf, headingsOf, sampleRows } from '../propose.ts';
 import type { ImportTarget } from '../target.ts';
 import { addressesIn } from './rows.ts';
@@ -49,10 +49,10 @@ function rowsByHeading(
 export async function joinAddressLists(
   target: ImportTarget,
   bytes: Uint8Array,
-  encoding?: Encoding,
+  format?: TextFormat,
   statusOf?: StatusOfList,
 ): Promise<Uint8Array> {
-  const file = await storeSheets(bytes, encoding);
+  const file = await storeSheets(bytes, format);
   const sheets = file.seen.sheets.filter((sheet) => !sheet.hidden);
   if (sheets.length < 2) return bytes;
   if (sheets.reduce((sum, sheet) => sum + sheet.rowCount, 0) > (target.rowsMax ?? sheetLimits.rows))

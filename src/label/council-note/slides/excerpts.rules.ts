@@ -94,12 +94,9 @@ function sentencesSlide(
 ): Slide | null {
   const rest = sentences.filter((one) => one.length <= sentenceMax && !dependent.test(one));
   if (rest.length === 0) return null;
-  const counted = rest.flatMap((note) => {
-    const label = quantity.exec(note)?.[0];
-    return label ? { label: label.replace(/^\p{L}/u, (one) => one.toUpperCase()), note, names: [] } : [];
-  });
-  if (counted.length > 1 && counted.some(({ label }) => /\d/.test(label)))
-    return { ...words, kind: 'bands', items: counted.slice(0, sentencesMax) };
+  const counted = rest.filter((one) => quantity.test(one));
+  if (counted.length > 1 && counted.some((one) => /\d/.test(one)))
+    return { ...words, kind: 'points', items: counted.slice(0, sentencesMax) };
   const leads = rest.filter((one) => paragraphs.some(([lead]) => lead === one));
   return {
     ...words,

@@ -82,9 +82,24 @@ story('the governance has a slide of whole sentences, with its answer as notes',
   const rank = titlesOn(await lead.get(`${talk}?conseil=aucun`)).indexOf(claim) + 1;
   const file = await lead.download(`${talk}.pptx?conseil=aucun`);
   const slide = pptxText(file, new RegExp(`/slide${rank}\\.xml$`));
-  assert.match(slide, /14 membres\nMme A\. Roux le préside avec 14 membres\.\nDeux salariés\nEn 2027/);
+  assert.match(slide, /comité\nMme A\. Roux le préside avec 14 membres\.\nEn 2027, deux/);
   assert.match(pptxText(file, new RegExp(`notesSlide${rank}\\.xml$`)), /Il a 3 collèges/);
   assert.match(pptxText(file, /slides\//), new RegExp(`La gouvernance\n${claim}`));
+});
+
+story('a slide keeps a sign, a range and a year as they were typed', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const lines = [
+    'Le coût baisse de −12 % par an.',
+    'Il faut entre 2 et 3 M€ en tout.',
+    '2014.\u034f Le siège réunit 5 salariés.',
+  ];
+  await writeAnswer(lead, dossier, 'gouvernance', ['Le bureau décide.', ...lines].join('\n\n'));
+  const slides = pptxText(await lead.download(`${talk}.pptx?conseil=aucun`), /slides\//).replaceAll(
+    /\s/g,
+    ' ',
+  );
+  assert.ok(slides.includes(`Le bureau décide ${lines.join(' ').replace('\u034f', '')}`), slides);
 });
 
 story('an answer’s table or headings make its slide, and the team can replace them', async (world) => {

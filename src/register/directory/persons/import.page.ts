@@ -13,7 +13,7 @@ import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
 import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
 import type { ImportTarget } from '#kit/imports/target.ts';
 import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
-import { sentEncoding } from '#kit/tables/encoding.ts';
+import { sentFormat } from '#kit/tables/text-format.ts';
 import { unrecordedRefusals } from '#people/public.ts';
 import { isTeam } from '#register/community/contacts/forms.page.tsx';
 import { importedRefusals } from '#register/community/contacts/mail-refusals.actions.ts';
@@ -92,8 +92,12 @@ export const refusalsImport: UnstoredImportSpec<string, MailRefusal, never> = {
   owner: (_, territoryId) => territoryId,
   target: () => target,
   reduce: async (_visit, _place, whole, sent) => {
-    const bytes = await quoteAddressLines(whole, sentEncoding(sent));
-    return ok(sent.text('feuille') ? bytes : await joinAddressLists(target, bytes, sentEncoding(sent)));
+    const bytes = await quoteAddressLines(whole, sentFormat(sent));
+    return ok(
+      sent.text('feuille')
+        ? bytes
+        : await joinAddressLists(target, bytes, bytes === whole ? sentFormat(sent) : {}),
+    );
   },
   plan: ({ ctx }, _, file) => planRefusals(ctx, file),
   write: ({ ctx }, write) => importRefusals(ctx, write),

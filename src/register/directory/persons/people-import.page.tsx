@@ -10,7 +10,7 @@ import { quoteAddressLines } from '#kit/imports/address-lines.ts';
 import { joinAddressLists } from '#kit/imports/mail-refusals/lists.ts';
 import { refusalWords } from '#kit/imports/mail-refusals/messages.ts';
 import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
-import { sentEncoding } from '#kit/tables/encoding.ts';
+import { sentFormat } from '#kit/tables/text-format.ts';
 import { isTeam } from '#register/community/contacts/forms.page.tsx';
 import { personsPath } from '#register/community/contacts/paths.rules.ts';
 import { type PeopleImport, readPeopleImports } from '#register/community/subscribers/queries.ts';
@@ -74,8 +74,10 @@ export const peopleImport: UnstoredImportSpec<Place, PeopleItem, never> = {
   owner: (_, { territoryId }) => territoryId,
   target: () => peopleTarget,
   reduce: async (_visit, _place, whole, sent) => {
-    const bytes = await quoteAddressLines(whole, sentEncoding(sent));
-    return ok(await joinAddressLists(peopleTarget, bytes, sentEncoding(sent), statusOfList));
+    const bytes = await quoteAddressLines(whole, sentFormat(sent));
+    return ok(
+      await joinAddressLists(peopleTarget, bytes, bytes === whole ? sentFormat(sent) : {}, statusOfList),
+    );
   },
   plan: ({ ctx }, _, file) => planPeople(ctx, file),
   write: ({ ctx }, write) => importPeople(ctx, write),
