@@ -105,7 +105,7 @@ const tagStyles: Readonly<Record<string, string>> = {
   p: 'margin:0 0 16px',
   h2: 'margin:24px 0 8px;font-size:19px;line-height:1.3',
   ul: 'margin:0 0 16px;padding-left:24px',
-  ol: 'margin:0 0 16px;padding-left:24px',
+  ol: 'margin:0 0 16px;padding-left:48px',
 };
 
 /** Takes tokens until the element that holds them closes. */

@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
 import { beforeScript, builtUrl } from '../../../test/harness/built.ts';
 import { sampleLetterhead } from '../../../test/harness/letterhead.ts';
+import { pdfText } from '../../../test/harness/pdf-text.ts';
 import { sha256 } from '../base/ids.ts';
 import { renderPdf } from './pdf.ts';
 import type { PdfBlock, PdfDocument } from './pdf-document.ts';
@@ -142,4 +143,10 @@ test('a long table runs over pages; what the caller must not do is said', async 
     renderPdf({ ...documentOf('a'), blocks: [headless] }, sampleLetterhead),
     /needs a head/,
   );
+});
+
+test('a list is printed with the numbers that were typed', async () => {
+  const blocks = [{ kind: 'markdown', text: '2014. Création\n2019. Label\n2024. Ouverture' } as const];
+  const pdf = await renderPdf({ ...documentOf('a'), blocks }, sampleLetterhead);
+  assert.match(pdfText(pdf), /2014\.\s*Création\s+2019\.\s*Label\s+2024\.\s*Ouverture/);
 });
