@@ -91,7 +91,7 @@ story('a slide keeps a sign, a range and a year as they were typed', async (worl
   const lead = await world.enter('mandate/territory-lead');
   const lines = [
     'Le coût baisse de −12 % par an.',
-    'Il faut entre 2 et 3 M€ en tout.',
+    'Le besoin est entre 2 et 3 M€.',
     '2014.\u034f Le siège réunit 5 salariés.',
   ];
   await writeAnswer(lead, dossier, 'gouvernance', ['Le bureau décide.', ...lines].join('\n\n'));
