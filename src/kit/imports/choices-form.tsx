@@ -8,15 +8,15 @@ import { formWords } from '../forms/messages.ts';
 import { type Form, type FormState, untouched } from '../http/form.ts';
 import type { Visit } from '../http/visit.ts';
 import type { SheetHead, SheetsSeen } from '../tables/read-sheets.ts';
+import { characterOf, type Separator, separators } from '../tables/separator.ts';
 import { columnLetters } from '../tables/sheet.ts';
 import { type ChoiceFault, valueField } from './answers.ts';
 import { MappingTable } from './mapping-table.tsx';
-import { choiceWords, previewWords } from './messages.ts';
+import { choiceWords, previewWords, separatorWords } from './messages.ts';
 import { LeftOut } from './preview-rows.tsx';
 import { QuestionField, UnitFields, ValueFields } from './question-fields.tsx';
 import { shownField } from './questions.ts';
 import { isSuggested, openFaults, openValues, type Review } from './review.ts';
-import { SeparatorField } from './separator-field.tsx';
 import { SuggestionSummary } from './suggestion-summary.tsx';
 import { type ColumnChoice, noHeader } from './target.ts';
 import type { UnknownValue } from './values.ts';
@@ -186,6 +186,38 @@ function SheetField({ lang, review, sheets }: PartProps & { readonly sheets: rea
         label: hidden ? w.hiddenSheet(name) : name,
       }))}
     />
+  );
+}
+
+interface SeparatorProps {
+  readonly lang: Lang;
+  /** The character with which the sheet was read. */
+  readonly used: string;
+  readonly named: Separator | undefined;
+}
+
+/** Says which separator was used, and opens on the menu that changes it. */
+function SeparatorField({ lang, used, named }: SeparatorProps): VNode {
+  const w = inLang(separatorWords, lang);
+  const known = separators.find((one) => characterOf(one) === used);
+  return (
+    <details>
+      <summary>{w.used(known ? w[known] : used)}</summary>
+      <input type="hidden" name="separatorShown" value={named ?? ''} />
+      <SelectField
+        state={untouched}
+        sentences={{}}
+        name="separator"
+        label={w.label}
+        hint={w.hint}
+        width="medium"
+        value={named ?? ''}
+        choices={[
+          { value: '', label: w.detected },
+          ...separators.map((value) => ({ value, label: w[value] })),
+        ]}
+      />
+    </details>
   );
 }
 

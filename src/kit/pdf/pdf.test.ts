@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
 import { beforeScript, builtUrl } from '../../../test/harness/built.ts';
 import { sampleLetterhead } from '../../../test/harness/letterhead.ts';
-import { pdfText } from '../../../test/harness/pdf-text.ts';
+import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
 import { sha256 } from '../base/ids.ts';
 import { renderPdf } from './pdf.ts';
 import type { PdfBlock, PdfDocument } from './pdf-document.ts';
@@ -145,7 +145,7 @@ test('a long table runs over pages; what the caller must not do is said', async 
   );
 });
 
-test('a list is printed with the numbers that were typed', async () => {
+test('a list is printed with the numbers that were typed', { skip: withoutPdftotext }, async () => {
   const blocks = [{ kind: 'markdown', text: '2014. Création\n2019. Label\n2024. Ouverture' } as const];
   const pdf = await renderPdf({ ...documentOf('a'), blocks }, sampleLetterhead);
   assert.match(pdfText(pdf), /2014\.\s*Création\s+2019\.\s*Label\s+2024\.\s*Ouverture/);
