@@ -12,6 +12,12 @@ if (process.argv.slice(2).includes('--version')) {
       `Totem: Node ${process.versions.node} is too old, 26 or newer is needed.\n`,
   );
   process.exitCode = 1;
+} else if (!globalThis.Temporal) {
+  process.stderr.write(
+    'Totem : cette installation de Node n’a pas Temporal, qui sert au calcul des dates. Installez celle de https://nodejs.org.\n' +
+      'Totem: this build of Node has no Temporal, which computes dates. Install the one from https://nodejs.org.\n',
+  );
+  process.exitCode = 1;
 } else {
   (await import('./release-memory.mjs')).releaseFreedMemory();
   if (process.argv.includes('start')) await import('./preload-builtins.mjs');

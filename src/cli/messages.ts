@@ -141,8 +141,8 @@ export const commandWords = {
     en: (why: string) => `The database could not be opened: ${why}`,
   },
   databaseTls: {
-    fr: 'Terminez DATABASE_URL par ?sslmode=verify-full&sslrootcert=FICHIER, avec le certificat d’autorité de l’hébergeur. S’il n’en fournit pas, PGSSLMODE=no-verify chiffre la connexion sans vérifier le serveur. Pour un serveur sans TLS, sur un réseau privé, ?sslmode=disable envoie tout en clair.',
-    en: 'End DATABASE_URL with ?sslmode=verify-full&sslrootcert=FILE, naming the host’s authority certificate. If it gives none, PGSSLMODE=no-verify encrypts the connection without checking the server. For a server without TLS, on a private network, ?sslmode=disable sends everything unencrypted.',
+    fr: 'Terminez DATABASE_URL par ?sslmode=verify-full&sslrootcert=FICHIER, avec le certificat d’autorité de l’hébergeur. S’il n’en fournit pas, ?sslmode=no-verify chiffre la connexion sans vérifier le serveur, comme PGSSLMODE=no-verify pour une adresse qui n’a ni verify-… ni sslrootcert. Pour un serveur sans TLS, sur un réseau privé, ?sslmode=disable envoie tout en clair.',
+    en: 'End DATABASE_URL with ?sslmode=verify-full&sslrootcert=FILE, naming the host’s authority certificate. If it gives none, ?sslmode=no-verify encrypts the connection without checking the server, as PGSSLMODE=no-verify does for an address that has neither verify-… nor sslrootcert. For a server without TLS, on a private network, ?sslmode=disable sends everything unencrypted.',
   },
   migrated: {
     fr: (applied: number, already: number) =>

@@ -39,6 +39,32 @@ test('a database on another machine is reached over verified TLS, unless its URL
     assert.equal(urlOf('postgres://db/totem', { PGSSLMODE }), 'postgres://db/totem');
 });
 
+test('the driver reads the TLS parameters that hosts give, and PGSSLMODE=no-verify overrides no explicit check', () => {
+  const unchecked = { rejectUnauthorized: false };
+  const cases: [query: string, alone: unknown, withNoVerify: unknown][] = [
+    ['sslmode=prefer', {}, unchecked],
+    ['sslmode=require&application_name=totem', {}, unchecked],
+    ['ssl=true', true, unchecked],
+    ['ssl=require', true, unchecked],
+    ['sslmode=verify-full', {}, {}],
+    ['sslmode=verify-full&sslrootcert=system', {}, {}],
+    ['sslrootcert=system', true, true],
+    ['ssl=false', false, false],
+    ['ssl=false&sslmode=verify-full', {}, {}],
+  ];
+  for (const [query, ...expected] of cases) {
+    const DATABASE_URL = `postgres://db.invalid/totem?${query}`;
+    const urls = [undefined, 'no-verify'].map(
+      (PGSSLMODE) => readCall([], { DATABASE_URL, PGSSLMODE }).settings.databaseUrl ?? '',
+    );
+    assert.deepEqual(
+      urls.map((url) => new pg.Client(url).ssl),
+      expected,
+      query,
+    );
+  }
+});
+
 test('a first start installs the example only for a local trial, or when asked', () => {
   const server = { DATABASE_URL: 'postgres://localhost/totem' };
   const cases: [string[], Variables, boolean][] = [

@@ -250,7 +250,7 @@ test('a server that seems to be another machine, and has no TLS, is refused unti
   assert.equal((await totem('migrate', { DATABASE_URL: `${url}?sslmode=disable` })).code, 0);
 });
 
-test('TOTEM_EMPTY is true or false, and PGSSLMODE=no-verify overrides sslmode=prefer only', () => {
+test('TOTEM_EMPTY is true or false', () => {
   const empty = (value: string): unknown[] => {
     const call = readCall(['start'], { TOTEM_EMPTY: value });
     return [call.empty, call.faults.length];
@@ -263,15 +263,6 @@ test('TOTEM_EMPTY is true or false, and PGSSLMODE=no-verify overrides sslmode=pr
     [false, 0],
     [false, 1],
   ]);
-  const mode = (sslmode: string, PGSSLMODE?: string): string | undefined =>
-    readCall([], {
-      DATABASE_URL: `postgres://db/totem?sslmode=${sslmode}`,
-      PGSSLMODE,
-    }).settings.databaseUrl?.split('=')[1];
-  assert.deepEqual(
-    [mode('prefer', 'no-verify'), mode('prefer'), mode('verify-full', 'no-verify')],
-    ['no-verify', 'prefer', 'verify-full'],
-  );
 });
 
 test('a key is new each time, is hidden in the log, and is not exported from a folder that has none', async () => {
