@@ -21,10 +21,18 @@ import { companiesFile } from './import-file.ts';
 import { backupJob } from './job-memory-backup.ts';
 import { awardsFile, type BoundariesFile, boundariesFile, factsFile } from './job-memory-files.ts';
 import { imageJob, pageJobs, reportJob, selectionJob, visitorJobs } from './job-memory-pages.ts';
+import { peopleJobs } from './job-memory-people.ts';
 import type { MeasuredJob } from './job-memory-site.ts';
 
 /** From docs/FORMATS.md. */
-const limits = { companies: 100_000, facts: 50_000, boundaryBytes: 30e6, awards: 20_000, awardBytes: 10e6 };
+const limits = {
+  companies: 100_000,
+  facts: 50_000,
+  boundaryBytes: 30e6,
+  awards: 20_000,
+  awardBytes: 10e6,
+  people: 20_000,
+};
 
 /** The jobs with these names, or with names that start so, and those that they need. */
 export function chosenJobs(share: number, names?: readonly string[]): MeasuredJob[] {
@@ -45,6 +53,7 @@ export function chosenJobs(share: number, names?: readonly string[]): MeasuredJo
     ...undoJobs(pages, companies, facts),
     boundariesJob(share),
     ...awardJobs(pages, share),
+    ...peopleJobs(Math.ceil(limits.people * share)),
   ];
   if (!names) return all;
   const isNamed = (job: MeasuredJob, name: string): boolean => `${job.name}-`.startsWith(`${name}-`);

@@ -5,6 +5,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { sql } from 'kysely';
 import { cached, isInTransaction, subjectsAfter } from '#journal/public.ts';
 import { isId } from '#kit/base/ids.ts';
+import { requireRoom } from '#kit/base/memory-room.ts';
 import { present } from '#kit/base/result.ts';
 import { replaceRows } from '#kit/cache/sorted-rows.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -80,6 +81,7 @@ async function withApplications(
   const approvals = new Map(kept?.approvals);
   const fresh: Application[] = [];
   for (let from = 0; from < ids.length; from += batchSize) {
+    requireRoom(fresh.length);
     const batch = await readApplications(
       ctx,
       () => among('id', ids.slice(from, from + batchSize)),

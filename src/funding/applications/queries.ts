@@ -144,10 +144,10 @@ export async function applicationsOfUnits(
   ctx: Db,
   units: readonly string[],
   where: Expression<boolean> = sql`true`,
-  alreadyRead: readonly Application[] = [],
+  skippedIds: readonly string[] = [],
 ): Promise<Application[]> {
   const asked = new Set(units.map((one) => (/^\d/.test(one) ? one.slice(0, 9) : one)));
-  const skipped = new Set(alreadyRead.map((one) => one.id));
+  const skipped = new Set(skippedIds);
   const ids = (await idsOfUnits(ctx, asked, where)).filter((id) => !skipped.has(id));
   const found = await applicationsById(ctx, ids);
   // A correction or an amendment may have moved it to another legal unit.

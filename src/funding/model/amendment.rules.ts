@@ -54,7 +54,7 @@ export function amendmentAct({ number, act }: { readonly number: number; readonl
 }
 
 /** The draft that awaits a decision. A later draft replaces an earlier one. */
-export function pendingAmendment({ amendments }: Application): Amendment | null {
+export function pendingAmendment({ amendments }: Pick<Application, 'amendments'>): Amendment | null {
   const last = amendments.at(-1);
   return last && last.decision === null ? last : null;
 }

@@ -385,19 +385,24 @@ export async function undoImport(
   hand: ActionContext,
   { stored }: Open,
 ): ImportResult<readonly JournalEvent[]> {
-  const awards = await applicationsById({ db: readOnly(tx) }, stored.added);
-  await lockLegalUnits(tx, awards.map(legalUnitOf));
-  for (const award of awards) stopIfInterested(hand, award);
-  const moved = awards.flatMap((award) => {
-    const code = movementOf(award, stored.id);
-    return code ? [{ field: null, code, text: `${award.beneficiary}, ${award.title}` }] : [];
+  const units: string[] = [];
+  const moved: FormRefusal<string>[] = [];
+  const reversals: Unkeyed[] = [];
+  if (stored.added.length > rowsByInsert) await analyzeAwards(tx);
+  const advance = (): void => reportProgress(hand.ctx, 'undoing', units.length, stored.added.length);
+  // Whole awards are large, so only their reversals are kept. A refusal rolls back the amendments of earlier batches.
+  await inBatches(stored.added, rowsByInsert, advance, async (ids) => {
+    for (const award of await applicationsById({ db: readOnly(tx) }, ids)) {
+      stopIfInterested(hand, award);
+      units.push(legalUnitOf(award));
+      const code = movementOf(award, stored.id);
+      if (code) moved.push({ field: null, code, text: `${award.beneficiary}, ${award.title}` });
+      else if (moved.length === 0 && isAward(award))
+        reversals.push(...(await undoAward(tx, hand, award, stored)));
+    }
   });
   if (moved.length > 0) return refuse(...moved);
-  const reversals: Unkeyed[] = [];
-  for (const [rank, award] of awards.filter(isAward).entries()) {
-    reportProgress(hand.ctx, 'undoing', rank, awards.length);
-    reversals.push(...(await undoAward(tx, hand, award, stored)));
-  }
+  await lockLegalUnits(tx, units);
   const events = await post(tx, hand, `${entryKeyPrefix(stored.id)}undo`, reversals);
   return events.ok ? ok([...awardEvents('award.import_undone', stored.added), ...events.value]) : events;
 }

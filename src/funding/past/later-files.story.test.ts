@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { sha256 } from '#kit/base/ids.ts';
+import { setRoomMaker } from '#kit/base/memory-room.ts';
 import { choiceWords, previewWords, storedImportWords, uploadWords } from '#kit/imports/messages.ts';
 import { fills, says } from '../../../test/harness/funding-steps.ts';
 import { listFixture } from '../../../test/harness/import-file.ts';
@@ -9,7 +11,8 @@ import { awardsTo, readAwards } from '../applications/queries.ts';
 import { verifyBooks } from '../audit/verification.queries.ts';
 import { rehearsalIbans, rehearsalSirets } from '../example/example.ts';
 import { awardTotals } from '../model/application-state.rules.ts';
-import { pastWords } from './messages.ts';
+import { totalsOfAwards } from '../model/position.rules.ts';
+import { pastWords, undoRefusals } from './messages.ts';
 import { storedWords } from './rules.ts';
 
 const path = '/financements/enveloppes/fonds/imports';
@@ -19,14 +22,14 @@ function fixture(name: string): Uint8Array {
   return listFixture(`awards/${name}.csv`);
 }
 
-async function openFund(world: World): Promise<Visitor> {
+async function openFund(world: World, amount = '900 000'): Promise<Visitor> {
   const { person, ids } = await ownProgramme(world);
   const operator = await person('Chloé', ['operator', 'operator']);
   const opened = await fills(operator, '/financements/enveloppes/nouvelle', {
     nameFr: 'Fonds',
     axis: 'other',
-    amount: '900 000',
-    credits: '900 000',
+    amount,
+    credits: amount,
     day: '2020-01-01',
     act: 'A',
     funder: 'Cap',
@@ -171,5 +174,38 @@ onEmpty(
       );
     }
     assert.equal((await verifyBooks(world.ctx)).intact, true);
+  },
+);
+
+onEmpty(
+  'an import of several batches is refused without memory, and undone whole or not at all',
+  async (world) => {
+    const manager = await openFund(world, '3 000 000');
+    const row = (rank: number): string =>
+      `Z${sha256(`${rank}`)
+        .slice(0, 12)
+        .replace(/\d/g, (digit) => 'gilmnoprsu'.charAt(Number(digit)))};Essai;5000;14/03/2024`;
+    const file = [
+      'Bénéficiaire;Objet;Montant;Date',
+      ...Array.from({ length: 510 }, (_, rank) => row(rank)),
+    ].join('\n');
+    const committed = async (): Promise<bigint> => totalsOfAwards(await readAwards(world.ctx)).committed;
+    const first = await manager.send((await preview(manager, file)).form(filled(pastWords.apply, 510)));
+    const payment = `${heading}\n${row(509)};5000;15/03/2024`;
+    const columns = [await upload(manager, file), await upload(manager, payment)];
+    setRoomMaker(() => false);
+    try {
+      // The first is refused for its own rows, and the second for the awards that it is compared with.
+      for (const page of columns) (await manager.send(page.form(choiceWords.check))).withStatus(503);
+    } finally {
+      setRoomMaker(null);
+    }
+    const second = await manager.send((await preview(manager, payment)).form(filled(pastWords.apply, 1)));
+    const refused = await manager.send(first.form(storedImportWords.undo));
+    assert.deepEqual(refused.refusals(undoRefusals), { _form: 'HAS_LATER_IMPORT' });
+    assert.equal(await committed(), 255_000_000n);
+    for (const done of [second, first])
+      (await manager.send(done.form(storedImportWords.undo))).shows(storedImportWords.wasUndone);
+    assert.equal(await committed(), 0n);
   },
 );

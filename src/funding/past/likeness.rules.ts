@@ -3,6 +3,7 @@
 import { memoize } from '#kit/base/memoize.ts';
 import type { Cents } from '#kit/base/money.ts';
 import { plainWords } from '#kit/base/text.ts';
+import { shareValues } from '#kit/cache/share-values.ts';
 import { identityOfName, isSameOrganisation } from '#register/public.ts';
 import { type Award, isImported } from '../model/application.rules.ts';
 import { tranchesNow } from '../model/application-state.rules.ts';
@@ -12,6 +13,7 @@ import {
   type AwardRoom,
   type AwardRow,
   addMovement,
+  type InvestmentTerms,
   lastCommitmentDay,
   lastingEntries,
   type Move,
@@ -28,9 +30,16 @@ export interface AmountStep {
   readonly total: Cents;
 }
 
+/** What is kept of a recorded award while a file is compared with it. Whole awards would take several times the memory. */
+interface RecordedAward extends Pick<Award, 'id' | 'call' | 'organisationId' | 'agreedOn' | 'amendments'> {
+  /** Empty once all its commitments were reversed: it can then be imported again. */
+  readonly entries: readonly Entry[];
+  readonly proposal: InvestmentTerms;
+}
+
 /** An award that is recorded, or that an earlier row of the file adds. */
 export interface KnownAward extends PastAward {
-  readonly recorded: Award | null;
+  readonly recorded: RecordedAward | null;
   readonly steps: AmountStep[];
   readonly room: AwardRoom;
   /** The rows of the file that are about it. */
@@ -61,6 +70,21 @@ export function openSince({ entries }: Award, trancheId: string): string {
   });
 }
 
+function recordedAward(award: Award): RecordedAward {
+  const { id, call, organisationId, agreedOn, amendments, entries } = award;
+  const stands = entries.some((one) => one.kind === 'commitment' && !one.reverses && !one.reversedBy);
+  const proposal = { stake: award.proposal.stake, partners: award.proposal.partners };
+  return {
+    id,
+    call,
+    organisationId,
+    agreedOn,
+    amendments,
+    proposal,
+    entries: stands ? shareValues(entries) : [],
+  };
+}
+
 export function knownAward(award: Award): KnownAward {
   const { beneficiary, siret, country, registration, territory, instrument, decision } = award;
   const steps: AmountStep[] = [];
@@ -88,7 +112,7 @@ export function knownAward(award: Award): KnownAward {
     reference: decision.act === storedWords.act ? '' : decision.act,
     isDeMinimis: award.deMinimisCents !== null,
     day: decision.day,
-    recorded: award,
+    recorded: recordedAward(award),
     steps,
     room,
     rows: [],

@@ -1,14 +1,22 @@
+import { requireRoom } from '#kit/base/memory-room.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
-import { applicationsOfUnits, readAwards } from '../applications/queries.ts';
+import { applicationsById, applicationsOfUnits } from '../applications/queries.ts';
+import { isAward } from '../model/application.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import { isInterested } from '../model/rights.rules.ts';
+import { type KnownAward, knownAward } from './likeness.rules.ts';
 import { planRows } from './planner.actions.ts';
-import { earlierImports, readRoom } from './queries.ts';
+import { awardIds, earlierImports, readRoom } from './queries.ts';
 import { readRows } from './rows.actions.ts';
 import type { ImportSource, PlannedAward } from './rules.ts';
 import { withTerms } from './terms.actions.ts';
+
+const batchSize = 500;
+const bytesPerAward = 2_000;
+/** For the indexes of names, and each row's outcome. */
+const planningBytesEach = 1_500;
 
 /** Reads the books that a file is compared with, and plans its rows. */
 export async function planAwards(
@@ -21,11 +29,20 @@ export async function planAwards(
   const stated = readRows(file, envelope.standing, today);
   const read = followUp ? withTerms(stated, file) : stated;
   const rows = [...read.values()].filter((row) => typeof row !== 'string');
-  const awards = await readAwards(ctx, (call) => call.envelope.standing === envelope.standing);
-  const applications = await applicationsOfUnits(ctx, rows.map(legalUnitOf), undefined, awards);
-  const own = [...awards, ...applications].filter(
-    (one) => one.call.envelope.standing === envelope.standing && isInterested(hand, one),
-  );
+  const ids = await awardIds(ctx, envelope.standing);
+  const awards: KnownAward[] = [];
+  const ownUnits = new Set<string>();
+  for (let from = 0; from < ids.length; from += batchSize) {
+    requireRoom(ids.length - from, bytesPerAward);
+    for (const award of (await applicationsById(ctx, ids.slice(from, from + batchSize))).filter(isAward)) {
+      awards.push(knownAward(award));
+      if (isInterested(hand, award)) ownUnits.add(legalUnitOf(award));
+    }
+  }
+  for (const one of await applicationsOfUnits(ctx, rows.map(legalUnitOf), undefined, ids))
+    if (one.call.envelope.standing === envelope.standing && isInterested(hand, one))
+      ownUnits.add(legalUnitOf(one));
+  requireRoom(awards.length + rows.length, planningBytesEach);
   return planRows(read, file, {
     envelope,
     today,
@@ -35,6 +52,6 @@ export async function planAwards(
       ctx,
       rows.map((row) => row.key),
     ),
-    ownUnits: new Set(own.map(legalUnitOf)),
+    ownUnits,
   });
 }

@@ -10,7 +10,7 @@ import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
 import { nameSettler } from '#register/public.ts';
 import { instrumentNames } from '../core/messages.ts';
 import { pendingAmendment } from '../model/amendment.rules.ts';
-import { type Award, isImported } from '../model/application.rules.ts';
+import { isImported } from '../model/application.rules.ts';
 import { awardTotals } from '../model/application-state.rules.ts';
 import { legalUnitOf, sirenOf } from '../model/beneficiary.rules.ts';
 import { isStandingPayment } from '../model/entry.rules.ts';
@@ -25,7 +25,6 @@ import {
   countAlike,
   isSame,
   type KnownAward,
-  knownAward,
   resemblance,
   statementOf,
   traitsOf,
@@ -64,8 +63,8 @@ export interface Books {
   readonly envelope: Envelope;
   readonly today: string;
   readonly room: Room;
-  /** Of every envelope of the same books. */
-  readonly awards: readonly Award[];
+  /** Of every envelope of the same books. Planning changes them. */
+  readonly awards: readonly KnownAward[];
   readonly earlier: readonly EarlierImport[];
   /** The legal units in which the person who imports has an interest. */
   readonly ownUnits: ReadonlySet<string>;
@@ -111,13 +110,10 @@ class Planner {
     this.#earlier = Map.groupBy(books.earlier, (one) => one.key);
     this.#hasSeveralFunders =
       new Set(file.rows.map((row) => plainWords(row.cell('funder'))).filter(Boolean)).size > 1;
-    // An award whose commitments were all reversed can be imported again.
-    for (const award of books.awards) {
-      if (!award.entries.some((one) => one.kind === 'commitment' && !one.reverses && !one.reversedBy))
-        continue;
-      const known = knownAward(award);
+    for (const known of books.awards) {
+      if (!known.recorded?.entries.length) continue;
       this.#known.add(known);
-      this.#byId.set(award.id, known);
+      this.#byId.set(known.recorded.id, known);
     }
   }
 
@@ -535,14 +531,12 @@ class Planner {
       earlier.toSorted((a, b) => a.version - b.version).map((one) => [one.key, one.version]),
     );
     // Never an organisation that signed up: anybody may have typed this SIRET.
-    const holders = new Map(
-      this.#books.awards
-        .filter(
-          (one) => isImported(one) && one.call.envelope.id === envelope.id && one.amendments.length === 0,
-        )
-        .map((one) => [legalUnitOf(one), one.organisationId] as const)
-        .toReversed(),
-    );
+    const holders = new Map<string, string>();
+    for (const known of this.#books.awards.toReversed()) {
+      const one = known.recorded;
+      if (one && isImported(one) && one.call.envelope.id === envelope.id && one.amendments.length === 0)
+        holders.set(legalUnitOf(known), one.organisationId);
+    }
     return awards.map(({ recorded, steps: _, room: __, rows, ...award }) => {
       const version = (versions.get(award.key) ?? 0) + 1;
       versions.set(award.key, version);

@@ -7,17 +7,19 @@ import type { Posting } from '../model/entry.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import { awardsTarget } from './columns.messages.ts';
 import { entryBatches, withAct } from './entries.rules.ts';
+import { knownAward } from './likeness.rules.ts';
 import { type Books, planRows } from './planner.actions.ts';
 import { readRows } from './rows.actions.ts';
 import { type PlannedAward, storedWords } from './rules.ts';
 
 type Answers = Readonly<Record<string, string>>;
+type GivenBooks = Partial<Omit<Books, 'awards'>> & { readonly awards?: readonly Award[] };
 
 const envelope = { id: 'fund', standing: 'real', closedThrough: null } as Envelope;
 const today = '2026-11-23';
 const signs = { commitment: '+', decommitment: '-', past_payment: 'paid ', repayment: 'repaid ' };
 
-function tried(file: string, answers?: Answers, books?: Partial<Books>): Promise<TriedFile<PlannedAward>> {
+function tried(file: string, answers?: Answers, books?: GivenBooks): Promise<TriedFile<PlannedAward>> {
   const funds = (): Map<string, bigint> => new Map([['2020-01-01', 100_000_000n]]);
   return tryFile(
     awardsTarget,
@@ -27,17 +29,17 @@ function tried(file: string, answers?: Answers, books?: Partial<Books>): Promise
         envelope,
         today,
         room: { available: funds(), credits: funds() },
-        awards: [],
         earlier: [],
         ownUnits: new Set(),
         ...books,
+        awards: (books?.awards ?? []).map(knownAward),
       }),
     answers,
   );
 }
 
 /** The open questions, else each award with its moves in euros. Every row must be accounted for. */
-async function resultOf(file: string, answers?: Answers, books?: Partial<Books>): Promise<readonly string[]> {
+async function resultOf(file: string, answers?: Answers, books?: GivenBooks): Promise<readonly string[]> {
   const { open, items, rows, review } = await tried(file, answers, books);
   if (open.length > 0) return open.map((name) => `? ${name}`);
   assert.equal(new Set(rows.map((row) => row.line)).size, review.rows.length);
@@ -247,11 +249,7 @@ test('a list of awards gives its right result, or a question', async () => {
   );
 });
 
-async function leftOut(
-  file: string,
-  answers?: Answers,
-  books?: Partial<Books>,
-): Promise<Map<number, string>> {
+async function leftOut(file: string, answers?: Answers, books?: GivenBooks): Promise<Map<number, string>> {
   const { rows } = await tried(file, answers, books);
   return new Map(rows.filter((row) => row.outcome === 'skipped').map((row) => [row.line, row.detail]));
 }
@@ -494,7 +492,7 @@ test('equal awards under two spellings of a name are asked about if another cell
       'Association Amis du Verger;Essai;5000;14/03/2024;38000',
       `Amis du Verger;Essai;5000;14/03/2024;${postcode}`,
     );
-  const count = async (answers: Answers, books?: Partial<Books>): Promise<number> =>
+  const count = async (answers: Answers, books?: GivenBooks): Promise<number> =>
     (await tried(file('38100'), answers, books)).items.length;
   assert.deepEqual(await resultOf(file('38100')), ['? twins']);
   assert.equal(await count({ twins: 'separate' }), 2);

@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { among } from '#kit/db/parameters.ts';
+import type { Standing } from '../model/envelope.rules.ts';
 import { type EarlierImport, type Room, storedWords } from './rules.ts';
 
 type Db = Pick<Ctx, 'db'>;
@@ -14,6 +15,15 @@ export async function readRoom({ db }: Db, envelopeId: string): Promise<Room> {
   const room: Room = { available: new Map(), credits: new Map() };
   for (const { account, day, cents } of rows) room[account].set(day, cents);
   return room;
+}
+
+/** In the order they were filed. */
+export async function awardIds({ db }: Db, standing: Standing): Promise<string[]> {
+  const { rows } = await sql<{ id: string }>`select application.id from funding.application
+    join funding.decision on application_id = application.id and outcome = 'awarded'
+    join funding.envelope on envelope.id = decision.envelope_id
+    where standing = ${standing} order by application.on_day, application.id`.execute(db);
+  return rows.map((row) => row.id);
 }
 
 /** The awards that were imported from rows with these keys, undone ones included. */

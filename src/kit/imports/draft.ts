@@ -2,6 +2,7 @@
 
 import type { Lang } from '../base/i18n.ts';
 import { sha256 } from '../base/ids.ts';
+import { requireRoom } from '../base/memory-room.ts';
 import { ok, present, refuse } from '../base/result.ts';
 import { plainWords } from '../base/text.ts';
 import { type ActionContext, actionContextOf } from '../context/action-context.ts';
@@ -138,13 +139,17 @@ interface RowsToPlan extends Pick<Review, 'target' | 'sheet' | 'choices'> {
   readonly questions: Pick<Review['questions'], 'ask'>;
 }
 
+/** About what a plan holds for each row, besides its cells. */
+const plannedRowBytes = 4_000;
+
 /** Gives the readable rows to `planFile`, and accounts for the others. */
 export async function planRows<Item>(
   { target, sheet, choices, rows: stored, questions }: RowsToPlan,
   lang: Lang,
   planFile: (file: ImportFile) => ImportPlan<Item> | Promise<ImportPlan<Item>>,
 ): Promise<ImportPlan<Item>> {
-  const rows = [...stored];
+  const rows: ChosenRow[] = [];
+  for (const row of stored) requireRoom(rows.push(row), plannedRowBytes);
   const causes = new Map(rows.map((row) => [row, whySetAside(row, choices)]));
   const readable = rows.filter((row) => causes.get(row) === null);
   const unread = rows.filter((row) => causes.get(row) && whyUnread(row, choices.columns));
