@@ -101,6 +101,7 @@ export const slowFiles: readonly string[] = [
   'test/commands/restore-withdrawals.test.ts',
   'test/crash/kill9-import.test.ts',
   'test/crash/kill9-mailing.test.ts',
+  'test/crash/kill9-secret-vote.test.ts',
   'test/crash/kill9-voting.test.ts',
 ];
 
