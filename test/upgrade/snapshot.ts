@@ -95,7 +95,9 @@ export async function lostRows(
   const lost: string[] = [];
   // The journal's head moves with each new entry: `totem verify` checks it.
   for (const table of snapshot.tables.filter((one) => one.name !== 'journal.head')) {
-    const name = moved[table.name] ?? table.name;
+    // Since format 11, a mailing's messages are stored without the passages that they share.
+    const isInPlace = table.name === 'people.outbox_message' && (snapshot.format ?? 1) >= 11;
+    const name = isInPlace ? table.name : (moved[table.name] ?? table.name);
     const now = Map.groupBy(await rowsOf(source, { ...table, name }), (row) => JSON.stringify(row));
     const missing = table.rows.filter((row) => !now.get(JSON.stringify(row))?.pop());
     if (missing.length > 0) lost.push(`${table.name}: ${missing.length} rows, such as ${missing[0]}`);
