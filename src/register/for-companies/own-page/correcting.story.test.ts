@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { everyActor } from '#register/actors/model/filters.rules.ts';
-import { landscapeCells } from '#register/observatory/charts/landscape.queries.ts';
+import { readLandscape } from '#register/observatory/charts/landscape.queries.ts';
 import { confirmImport, judgeList } from '../../../../test/harness/import-steps.ts';
 import { chooseOwnFigures, ownFigures, twoCompanies } from '../../../../test/harness/publishing-steps.ts';
 import { onPeople } from '../../../../test/harness/world.ts';
@@ -29,8 +29,11 @@ onPeople(
     const { a } = await twoCompanies(world);
     await confirmImport(a.team, await judgeList(a.team, list));
     const counted = async (domain: string[]) =>
-      (await landscapeCells(world.ctx, { ...everyActor, domain })).domains;
-    assert.ok((await counted([])).size > 1);
-    assert.deepEqual([...(await counted(['health']))], [['health', 1]]);
+      (await readLandscape(world.ctx, { ...everyActor, domain })).bands.flatMap(({ boxes }) => boxes);
+    assert.ok((await counted([])).length > 1);
+    assert.deepEqual(
+      (await counted(['health'])).map(({ key, count }) => [key, count]),
+      [['health', 1]],
+    );
   },
 );

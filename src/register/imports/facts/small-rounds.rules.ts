@@ -70,7 +70,7 @@ export async function askSmallRounds({
   const options = (['keep', 'unknown'] as const).map((value) => ({ value, label: words[value] }));
   for await (const row of withPauses(rows)) {
     const [column] = smallColumns(choices, write(row));
-    if (!column) continue;
+    if (!column || row.hidden) continue;
     const example = `${row.cells[nameAt] ?? row.line} (${row.cells[column.index]})`
       .slice(0, 80)
       .toWellFormed();
