@@ -30,7 +30,10 @@ onEmpty(
       hosting: { backups: {} },
     } as TaskParts;
     const listed = recurringTasks(everything).map((task) => task.name);
-    const tested = globSync('src/**/*.story.test.ts', { cwd: root, absolute: true })
+    const tested = globSync(['src/**/*.story.test.ts', 'test/stories/*.test.ts'], {
+      cwd: root,
+      absolute: true,
+    })
       .flatMap((file) => [...readFileSync(file, 'utf8').matchAll(/\brunTask\(\s*[\w.]+,\s*'([^']+)'/g)])
       .map(([, name = '']) => name);
     assert.deepEqual(listed.filter(hasOwnCode).sort(), [...new Set(tested)].filter(hasOwnCode).sort());

@@ -563,6 +563,22 @@ onPeople('somebody who was checked in from the waiting list by mistake waits aga
   assert.deepEqual(await states(), ['registered', 'waiting', 'waiting']);
 });
 
+onPeople('a place that is given back in a cancelled event is not confirmed', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const id = await publishEvent(lead, {});
+  await world.visitor().post(`/agenda/${id}`, { name: 'Ana', email: address('ana') });
+  await deliveredMail(world);
+  const page = await lead.get(`${events}/${id}/inscrits/selection/retrait?selection=tout`);
+  const removed = await lead.submit(page, w.remove.fr);
+  await lead.submit(await lead.get(`${events}/${id}/annulation`), editWords.steps.fr.cancel);
+  await deliveredMail(world);
+  await lead.submit(removed, w.undo.fr);
+  assert.deepEqual(
+    (await deliveredMail(world)).map((one) => one.subject.startsWith(mailWords.eventCancelled.fr[0])),
+    [true],
+  );
+});
+
 onPeople('a registrant is told of their removal, and again if it is undone', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
   const id = await publishEvent(lead, {});

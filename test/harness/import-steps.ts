@@ -102,6 +102,7 @@ export async function judgeList(
     academicNames: 'no',
     largeCompanies: 'no',
     oldCompanies: 'no',
+    smallRounds: 'keep',
     replaces: 'none',
   });
 }

@@ -38,6 +38,23 @@ const reworded: Readonly<Record<string, string>> = {
   '2431bf4-example unanimity less 2 abstentions': 'unanimous, with 2 abstentions',
 };
 
+/** Funds per inhabitant are divided by the communes' census, and the note no longer sets a smallest amount. */
+const recounted: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  'b9f855037-people-3': {
+    '181 €': '179 €',
+    '3,77 €': '3,76 €',
+    '3,75 €': '3,74 €',
+    '3,36 €': '3,34 €',
+    '3,24 €': '3,20 €',
+    '3,22 €': '3,19 €',
+    '2,92 €': '2,89 €',
+    '10 000 €': 'là où l’entreprise a son siège',
+  },
+};
+
+/** The members' export tells dues that are paid in part from those that are not paid. */
+const partlyPaid = /"Non payée" became "Payée en partie"$/;
+
 /** Its only company employs 731,001 people, which are not local jobs: the directory's total keeps their source and definition. */
 const countedApart: Readonly<Record<string, string>> = {
   '99730aa7-people-1 /territoire/presse': '/acteurs/tableau/effectif',
@@ -149,11 +166,16 @@ export async function assertAnswers({ label, snapshot, world }: Omit<Upgrade, 'd
     // The team's heading for the layers was above the directory's table of layers.
     if (path === '/acteurs') pages.push(await read(visitor, '/territoire/taxonomie', cookie));
     const text = pages.map((one) => one.page?.root.structuredText.replace(/\s+/g, ' ') ?? '').join(' ');
-    const expected = shows.map((one) => corrected[`${path} ${one}`] ?? reworded[`${label} ${one}`] ?? one);
+    const expected = shows.map(
+      (one) => corrected[`${path} ${one}`] ?? reworded[`${label} ${one}`] ?? recounted[label]?.[one] ?? one,
+    );
     const isOpenData = !cookie && /^\/acteurs\.(csv|json)$/.test(path);
     const kept = isOpenData ? withoutFileNames(data) : data;
     if (isOpenData) assert.deepEqual(withoutFileNames(now.data), now.data, path);
-    const missing = [...expected.filter((one) => !text.includes(one)), ...losses(kept, now.data)];
+    const missing = [
+      ...expected.filter((one) => !text.includes(one)),
+      ...losses(kept, now.data).filter((one) => !partlyPaid.test(one)),
+    ];
     if (now.status !== 200) lost.push(`${path}: status ${now.status}`);
     else lost.push(...missing.slice(0, 12).map((one) => `${path}: ${one}`));
   }

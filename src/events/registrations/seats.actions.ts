@@ -148,6 +148,7 @@ export async function confirmRestored(locked: Locked, rows: readonly Registratio
   const restored = (await readRegistrations({ db: locked.tx }, locked.event.id)).filter((row) =>
     retracted.has(registrationKey(row)),
   );
+  if (locked.event.state === 'cancelled') return tell(locked, restored, 'eventCancelled');
   for (const state of ['registered', 'waiting'] as const)
     await tell(
       locked,

@@ -5,7 +5,7 @@ import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Role } from '#kit/context/viewer.ts';
 import { readOnly, sendAhead, type Tx } from '#kit/db/database.ts';
 import { type Particulars, worded } from '#kit/http/objection.ts';
-import { addressesOfHolders } from '#people/public.ts';
+import { addressesOfHolders, retractedAmong } from '#people/public.ts';
 import { addMessages, type MailAttachment, type Message, retractMessages } from '#people/writes.ts';
 import { mailSubjects, mailWords, reversalWords } from '../core/mail.messages.ts';
 import { applicationLines, type MailedApplication } from '../core/mail-facts.messages.ts';
@@ -45,13 +45,32 @@ const rolesOf: Record<Side, readonly Role[]> = {
   manager: ['fund_manager'],
 };
 
-/** Tells whoever was mailed of this entry that it is reversed. */
-export async function retractEntry(tx: Tx, entry: Entry, reason: Said, at: Date): Promise<void> {
+/** Tells whoever was mailed of this entry that it is reversed. If no mail of a payment can be found, the beneficiary's present team is told. */
+export async function retractEntry(
+  tx: Tx,
+  {
+    hand,
+    application,
+  }: { readonly hand: ActionContext; readonly application: MailedApplication | undefined },
+  entry: Entry,
+  reason: Said,
+  at: Date = hand.ctx.now(),
+): Promise<void> {
   const words = reversalWords[entry.kind];
   if (!words) return;
   const says = (lang: Lang): string =>
     worded(words, { amount: entry.cents, day: entry.day, text: reason[lang] }, lang);
-  await retractMessages(tx, entryKeys([entry]), { fr: says('fr'), en: says('en') }, at);
+  const keys = entryKeys([entry]);
+  await retractMessages(tx, keys, { fr: says('fr'), en: says('en') }, at);
+  if (entry.kind !== 'payment' || !application || (await retractedAmong({ db: tx }, keys)).size > 0) return;
+  const facts = [{ fr: says('fr'), en: says('en') }];
+  const news = {
+    to: ['applicant'],
+    subject: 'paymentReversed',
+    says: mailWords.paymentCorrection,
+    facts,
+  } as const;
+  await tell(tx, [{ ...news, hand: { ...hand, ctx: { ...hand.ctx, now: () => at } }, application }]);
 }
 
 /** What a mail about these entries announces. A payment is known by its order, since its mail may be written before it. */

@@ -153,7 +153,9 @@ export const recordMandates = ordersAction('mandate', 'payment_mandate.recorded'
       : changed.map((order) => ({ order, ...paymentOf(order, paidOn, certificateReference(order)) }));
   // The outbox sends the oldest message first, and the new date must come last.
   const justBefore = new Date(hand.ctx.now().getTime() - 1);
-  for (const one of reversed) await retractEntry(tx, one, certificateWords.dateCorrected, justBefore);
+  for (const { settlement, award: application } of changed)
+    if (settlement)
+      await retractEntry(tx, { hand, application }, settlement, certificateWords.dateCorrected, justBefore);
   await tell(
     tx,
     payments.map(({ order, news }) => ({ ...news, hand, application: order.award })),
@@ -206,7 +208,9 @@ export const rejectMandates = ordersAction('reject', 'payment_mandate.rejected',
   if (!typed.ok) return typed;
   await addMandates(locked, mandates);
   // The ledger is public, and the reason may name an account.
-  for (const one of reversed) await retractEntry(tx, one, certificateWords.mandateRejected, hand.ctx.now());
+  for (const { settlement, award: application } of orders)
+    if (settlement)
+      await retractEntry(tx, { hand, application }, settlement, certificateWords.mandateRejected);
   return ok(reversed.map((one) => reversal(one, day, certificateWords.mandateRejected.fr)));
 });
 

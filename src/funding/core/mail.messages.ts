@@ -2,6 +2,10 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { EntryKind } from '../model/entry.rules.ts';
 
 export const mailWords = {
+  paymentCorrection: {
+    fr: 'Ce message rectifie l’annonce d’un paiement.',
+    en: 'This corrects the notice of a payment.',
+  },
   reopened: {
     fr: 'L’aide est rouverte : ses rapports sont de nouveau attendus. Motifs : {text}',
     en: 'The award has been reopened, and its reports are due again. Reasons: {text}',
@@ -179,6 +183,7 @@ export const reminderWords = {
 
 /** What happened. The call and the project follow it in the subject. */
 export const mailSubjects = {
+  paymentReversed: { fr: 'Paiement annulé', en: 'Payment cancelled' },
   reopened: { fr: 'Aide rouverte', en: 'Award reopened' },
   finalReport: { fr: 'Rapport final', en: 'Final report' },
   receipt: { fr: 'Demande reçue', en: 'Application received' },

@@ -74,7 +74,8 @@ export async function reverseEntry(hand: ActionContext, entry: Entry, sent: Sent
     return read.result({
       act: { event: 'entry.reversed', subject: `funding/entry/${entry.id}` },
       entries: [sign(hand, { ...entry, ...typed, reverses: entry.id })],
-      elsewhere: (tx: Tx) => retractEntry(tx, entry, { fr: typed.act, en: typed.act }, hand.ctx.now()),
+      elsewhere: (tx: Tx) =>
+        retractEntry(tx, { hand, application: held?.application }, entry, { fr: typed.act, en: typed.act }),
     });
   };
   if (award) return enqueueForApplication(hand, award, sent, plan);

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { present } from '#kit/base/result.ts';
 import { payableLoans, press } from '../../../test/harness/bank-steps.ts';
 import { anotherFile, fills } from '../../../test/harness/funding-steps.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
 import { correctionsAfter, deliveredMail } from '../../../test/harness/sent-mail.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { stepWords } from '../applications/messages.ts';
@@ -50,6 +51,18 @@ onPeople('a reversed payment or repayment is retracted once, and only if its mai
   await pay();
   await fills(manager, `${file}/retour`, { kind: 'repayment', amount: '1000', act: 'A', bankReference: 'R' });
   assert.match(await correctionOf(world, file, 'repayment'), /remboursement de 1 000 €.*annulé/);
+});
+
+onPeople('a payment whose mail does not name it is retracted to the beneficiary’s team', async (world) => {
+  const { award, manager, send } = await payableLoans(world, [1]);
+  await send();
+  await press(manager, 'Confirmer le paiement', { Référence: 'V-1' });
+  await deliveredMail(world);
+  await sqlOn(world, `update people.outbox_message set about = '[]'`);
+  await reverse(world, applicationPath(award.id), 'payment');
+  const mails = await deliveredMail(world);
+  assert.equal(mails.length, 1);
+  assert.match(plain(mails[0].text), /9 000,50 €.*annulé.*Erreur 7/);
 });
 
 onPeople('an award and its reduction are corrected for each entry that is reversed', async (world) => {

@@ -53,7 +53,7 @@ async function mailed(world: World): Promise<string> {
 }
 
 story('each period is renewed on a file of its own, that was not withdrawn', async (world) => {
-  await backInPlay(world);
+  const id = await backInPlay(world);
   await sqlOn(world, `update label.candidature set state = 'abandoned' where id = $1`, [
     await askAndFile(world),
   ]);
@@ -61,6 +61,15 @@ story('each period is renewed on a file of its own, that was not withdrawn', asy
   await askAndFile(world);
   assert.equal((await renew(world)).status, 200);
   assert.match(await mailed(world), /L’autorité renouvelle le label.*23 novembre 2029/);
+  const [{ number }] = await sqlOn(
+    world,
+    `select max(number) as number from label.decision where candidature_id = $1`,
+    [id],
+  );
+  assert.equal(
+    (await world.visitor().raw(`/candidatures/essai/decisions/${number}/extrait.pdf`)).status,
+    200,
+  );
   world.at('2029-11-23T09:00:00Z');
   await (await world.enter('mandate/programme-office')).post(acts, {
     act: 'put_back_in_play',

@@ -71,8 +71,8 @@ export async function renewalFiledBefore(
   at: Date,
 ): Promise<Pick<Candidature, 'id'> | null> {
   const { rows } = await sql<{ id: string }>`
-    select c.id from label.candidature as c join label.deposit on deposit.candidature_id = c.id
-    where c.renews = ${label.id} and deposit.at <= ${at} order by deposit.at desc limit 1`.execute(ctx.db);
+    select r.candidature_id as id from label.renewal as r join label.deposit using (candidature_id)
+    where r.renews = ${label.id} and deposit.at <= ${at} order by deposit.at desc limit 1`.execute(ctx.db);
   return rows[0] ?? null;
 }
 

@@ -79,6 +79,7 @@ export async function followLinks(
   const pathOf = (address: string): string => ownPath(address, site.publicUrl) ?? '';
   const keys = [...new Set(addresses.flatMap((address) => siteLinkAt(pathOf(address))?.key ?? []))];
   const others = [...new Set(typed.map(pathOf))].filter((path) => path && !siteLinkAt(path));
+  if (keys.length + others.length === 0) return (address) => address;
   const closed = (await site.closedPages?.(ctx, reader, others)) ?? [];
   const state = await siteState(ctx);
   const targets = keys.length > 0 ? await keptTargets(ctx, keys) : [];

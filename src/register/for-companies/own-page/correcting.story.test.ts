@@ -32,7 +32,7 @@ onPeople(
       (await readLandscape(world.ctx, { ...everyActor, domain })).bands.flatMap(({ boxes }) => boxes);
     assert.ok((await counted([])).length > 1);
     assert.deepEqual(
-      (await counted(['health'])).map(({ key, count }) => [key, count]),
+      (await counted(['health'])).map(({ code, count }) => [code, count]),
       [['health', 1]],
     );
   },

@@ -169,6 +169,34 @@ onPeople('a list that holds a large company is not said to count start-ups', asy
   assert.match(english((await findings(world)).get('rank-density')), /for companies per inhabitant/);
 });
 
+for (const [list, key] of [
+  [nationalList(), 'rank-funds-all-density'],
+  [
+    [
+      'Entreprise;Ville;Date;Montant;Tour',
+      ...nationalCompanies(6).map((one) => `${one.join(';')};2025-03-10;2 M€;Seed`),
+    ].join('\n'),
+    'rank-funds-2025-density',
+  ],
+])
+  onPeople(
+    `a sum is withheld once one of its amounts is withdrawn, and not after an undo (${key})`,
+    async (world) => {
+      const lead = await leadInGrenoble(world);
+      await undo(lead, await importPublicList(lead, list));
+      await importPublicList(lead, list);
+      assert.equal((await findings(world)).get(key)?.isPublishable, true);
+      const [{ slug }] = await storedRows(world, 'register.actor', { state: 'listed' });
+      const page = await lead.get(`/acteurs/${slug}/faits/gestion`);
+      const form = page.root.querySelector('main form[action*="retrait"]');
+      const fields = form
+        .querySelectorAll('input')
+        .map(({ attributes }) => [attributes.name, attributes.value]);
+      (await lead.post(form.attributes.action, Object.fromEntries(fields))).withStatus(200);
+      assert.equal((await findings(world)).get(key)?.isPublishable, false);
+    },
+  );
+
 onPeople('a list without a local company is imported for its counts, and gives no finding', async (world) => {
   const lead = await leadInGrenoble(world);
   await importPublicList(lead, nationalList(0));

@@ -14,29 +14,51 @@ export interface CitedAmount extends Pick<ListedAmount, 'period' | 'cents'> {
   readonly actor: string;
 }
 
+/** `unlisted`: it is team-only, archived or gone at its own request. Otherwise, some of its funds are confidential, or were withdrawn. */
+type Hiding = 'unlisted' | 'confidential' | 'withdrawn';
+
 interface HidingActor extends KnownActor {
-  /** It is team-only, archived or gone at its own request. Otherwise, some of its funds are confidential. */
-  readonly isUnlisted: boolean;
+  readonly hiding: Hiding;
 }
 
+/** The undo of an import hides nothing. */
 export async function hidingActors(ctx: Reader): Promise<HidingActor[]> {
-  const { rows } = await sql<{ id: string; isUnlisted: boolean }>`
-    with marked as (
+  const { rows } = await sql<{ id: string; hiding: Hiding }>`
+    with funds as not materialized (
+      select f.id, f.actor_id from register.actor_figure as f
+      join register.indicator as i on i.id = f.indicator_id where i.topic = 'funding'),
+    confidential as (
       select register.survivor(actor_id) as id from (
         select actor_id from register.figure_choice
           where confidential and subject !~ '^(accounts|headcount|turnover|others)'
         union select actor_id from register.company_fact where confidential and type = 'round'
-        union select v.actor_id from register.figure_visibility as v join register.actor_figure as f on f.id = v.figure_id
-          join register.indicator as i on i.id = f.indicator_id where v.confidential and i.topic = 'funding') as one)
+        union select v.actor_id from register.figure_visibility as v join funds on funds.id = v.figure_id
+          where v.confidential) as one),
+    withdrawn as (
+      select register.survivor(actor_id) as id from (
+        select actor_id from register.figure_withdrawal as w join funds on funds.id = w.figure_id where w.import_id is null
+        union select f.actor_id from register.company_fact_withdrawal as w
+          join register.company_fact as f on f.id = w.fact_id
+          left join register.company_fact_import as i on i.id = f.import_id
+          where f.type = 'round' and w.import_id is null and i.state is distinct from 'undone') as one)
     select * from (
-      select a.id, (a.visibility = 'team' and a.state = 'listed') or a.archive_reason is not null
-          or a.id in (select actor_id from register.actor_left) as "isUnlisted"
+      select a.id, case
+        when (a.visibility = 'team' and a.state = 'listed') or a.archive_reason is not null
+          or a.id in (select actor_id from register.actor_left) then 'unlisted'
+        when a.id in (select id from confidential) then 'confidential'
+        when a.id in (select id from withdrawn) then 'withdrawn' end as hiding
       from register.actor as a where ${owned(ctx, 'a')} and a.state <> 'merged') as a
-    where "isUnlisted" or id in (select id from marked)`.execute(ctx.db);
+    where hiding is not null`.execute(ctx.db);
   if (rows.length === 0) return [];
-  const unlisted = new Set(rows.flatMap(({ id, isUnlisted }) => (isUnlisted ? id : [])));
-  const actors = await knownActors(ctx, thoseActors(rows.map(({ id }) => id)));
-  return actors.map((one) => ({ ...one, isUnlisted: unlisted.has(one.id) }));
+  const hidings = new Map(rows.map(({ id, hiding }) => [id, hiding]));
+  const actors = await knownActors(ctx, thoseActors([...hidings.keys()]));
+  return actors.map((one) => ({ ...one, hiding: hidings.get(one.id) ?? 'unlisted' }));
+}
+
+/** An amount that was withdrawn and entered again is a correction. */
+function showsAny(figures: ActorFigures | undefined, { period }: CitedAmount): boolean {
+  if (period === toDate) return figures?.facts[raisedToDate] !== undefined;
+  return (figures?.facts.round ?? []).some(({ date, euroCents }) => date.startsWith(period) && euroCents);
 }
 
 function shows(figures: ActorFigures | undefined, { period, cents }: CitedAmount): boolean {
@@ -76,12 +98,19 @@ export async function hiddenPeriods(
 ): Promise<string[]> {
   if (actors.length === 0) return [];
   const amounts = await amountsOf(ctx, id, actors);
-  const unlisted = new Set(actors.flatMap((one) => (one.isUnlisted ? one.id : [])));
+  const hidings = new Map(actors.map(({ id, hiding }) => [id, hiding]));
   const ids = [...new Set(amounts.map(({ actor }) => actor))];
   const figures = ids.length > 0 ? await readFigures(ctx, 'public', ids) : null;
-  const hidden = amounts.filter((one) => unlisted.has(one.actor) || !shows(figures?.get(one.actor), one));
+  const hidden = amounts.filter((one) => {
+    const hiding = hidings.get(one.actor);
+    return (
+      hiding === 'unlisted' || !(hiding === 'withdrawn' ? showsAny : shows)(figures?.get(one.actor), one)
+    );
+  });
   // Counts that were stored without their companies' keys may hold the amount of any company of a commune.
-  const unknown = counts.spread ? [] : actors.filter((one) => !one.isNotCompany && !ids.includes(one.id));
+  const unknown = counts.spread
+    ? []
+    : actors.filter((one) => one.hiding !== 'withdrawn' && !one.isNotCompany && !ids.includes(one.id));
   const possible = unknown.flatMap(({ communeCode }) =>
     Object.keys(counts.communes[communeCode ?? '']?.raised ?? {}),
   );
