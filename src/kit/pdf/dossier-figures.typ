@@ -86,7 +86,7 @@
 
 // Figures that count the same thing share a column. Without any figure there is no rank to print.
 #let ranking(items, is-brief: false) = {
-  let subject(each) = each.label.replace(regex("\\s\\d{4}$"), "")
+  let subject(each) = each.label.replace(regex("\\s\\d{4}$|^stated | déclarés$"), "")
   let subjects = items.map(item => item.figures.map(subject)).flatten().dedup()
   subjects = subjects.slice(0, calc.min(3, subjects.len()))
   let side = if is-brief { 0.85cm } else { 1cm }

@@ -4,7 +4,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { ClosedTag, Logo } from '#register/parts.tsx';
+import { ClosedTag, Logo, readRanking } from '#register/parts.tsx';
 import {
   type Actor,
   actorLogos,
@@ -102,7 +102,8 @@ export async function champions(
   }
   const measured = await measureTerritory(ctx, day);
   const { by, slugs: leaders } = leadingCompanies(measured, await publicFiguresById(ctx));
-  const slugs = by === 'listed' ? await youngestCompanies(ctx, count) : leaders.slice(0, count);
+  const ranked = finding ? (await readRanking(ctx)).companies : leaders;
+  const slugs = by === 'listed' ? await youngestCompanies(ctx, count) : ranked.slice(0, count);
   if (slugs.length === 0) return null;
   const [actors, logos, facts] = await Promise.all([
     listedActors(ctx, slugs),
@@ -118,7 +119,11 @@ export async function champions(
   });
   return {
     title: w[by],
-    body: await companyCards({ visit, companies: shown, first: by === 'headcount' ? by : 'round' }),
+    body: await companyCards({
+      visit,
+      companies: shown,
+      first: by === 'headcount' && !finding ? by : 'round',
+    }),
     more: { path: '/acteurs', label: w.directory },
     ...stated,
   };

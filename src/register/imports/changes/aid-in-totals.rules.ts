@@ -66,17 +66,20 @@ export async function askAidInTotals({ target, choices, rows, questions }: Revie
   const write = cellWriter(target, choices);
   const nameAt = choices.columns.findIndex(({ field }) => field === 'name');
   for (const aid of aids) {
-    const names: string[] = [];
+    const named: { name: string; cents: Cents }[] = [];
     let count = 0;
     for await (const row of withPauses(rows)) {
       const cents = aidIn(choices, row, aid);
       if (cents === null) continue;
       count += 1;
       if (cents <= totalIn(column, write(row)))
-        names.push((row.cells[nameAt] ?? '').slice(0, 80).toWellFormed());
+        named.push({ name: (row.cells[nameAt] ?? '').slice(0, 80).toWellFormed(), cents });
     }
-    const suggested = names.length * 10 >= count * 9 ? 'yes' : 'no';
-    for (const name of names) questions.ask({ name: aid.name, label: aid.label, options, suggested }, name);
+    const suggested = named.length * 10 >= count * 9 ? 'yes' : 'no';
+    // The question names the first few, and the largest weigh most on a headline.
+    named.sort((a, b) => Number(b.cents - a.cents));
+    for (const { name } of named)
+      questions.ask({ name: aid.name, label: aid.label, options, suggested }, name);
   }
 }
 

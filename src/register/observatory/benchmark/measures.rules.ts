@@ -150,7 +150,12 @@ export function rankedBars(comparison: Comparison, areas: readonly Area[], measu
   const ranked = [comparison.own, ...comparison.group];
   const drawn = areas.filter((one) => !isTooFew(one, measure)).sort((a, b) => measure.of(b) - measure.of(a));
   const ranks = drawn.map((one) => (ranked.includes(one) ? standingOf(one, ranked, measure.of).rank : null));
-  const bars = barsOf(comparison, drawn, measure);
+  // A place whose companies have no amount did not raise nothing.
+  const bars = barsOf(comparison, drawn, measure).map((bar, at) =>
+    measure.period && bar.value === 0 && drawn[at]?.tally.companies
+      ? { ...bar, text: benchmarkWords.unknown }
+      : bar,
+  );
   if (ranks.every((rank, at) => rank === at + 1)) return bars;
   return bars.map((bar, at) => {
     const rank = ranks[at];

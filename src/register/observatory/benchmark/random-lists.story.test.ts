@@ -24,6 +24,7 @@ import {
 import { seedsToPlay } from '../../../../test/harness/seeds.ts';
 import { storedRows } from '../../../../test/harness/stored.ts';
 import { onPeople, worldOn } from '../../../../test/harness/world.ts';
+import { findingsPath } from '../findings/kept.rules.ts';
 import { proposedFindings } from '../findings/proposals.queries.ts';
 import { measuresOf, standingOf } from './measures.rules.ts';
 import { readComparisons } from './queries.ts';
@@ -70,6 +71,18 @@ for (const seed of [1, ...seedsToPlay(2)])
     const amounts = leaders.map((slug) => Number(figures.get(ids.get(slug)).raised.euroCents));
     assert.deepEqual(amounts, own.amounts.slice(0, amounts.length));
     assert.equal(sumOf(amounts), picture.items[0].value);
+
+    const offered = await lead.get(findingsPath);
+    const keep = offered.root.querySelector('input[value="champions-funds"]').closest('form');
+    const fields = keep
+      .querySelectorAll('input')
+      .map(({ attributes }) => [attributes.name, attributes.value]);
+    await lead.post(findingsPath, Object.fromEntries(fields));
+    const cards = (await world.visitor().get('/territoire')).root.querySelectorAll('.home-companies h3 a');
+    assert.deepEqual(
+      cards.map(({ attributes }) => attributes.href),
+      leaders.map((slug) => `/acteurs/${slug}`),
+    );
 
     for (const perimeter of perimeters) {
       await setPerimeter(lead, perimeter);
