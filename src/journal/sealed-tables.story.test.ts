@@ -11,6 +11,8 @@ import type { Seal } from './seals.rules.ts';
 
 /** Why a schema, a table or a column is not sealed. Everything else must be: see docs/reference/seals.md. */
 const unsealed: Readonly<Record<string, string>> = {
+  'Held only while a secret vote is open, and authenticated by its key':
+    'council.vote.key_name council.vote.encrypted_ballots',
   'it is the proof itself': 'journal',
   'it describes the installation, and is written outside the journal': 'totem',
   'it expires, and its seal would confirm a guess afterwards': 'people.erased_address people.former_address',
@@ -60,7 +62,7 @@ const unsealed: Readonly<Record<string, string>> = {
   'a job’s progress, and its copy of public registers; what the team accepts is sealed':
     'register.discovery_step register.finding',
   'a copy of an imported file, whose hash is sealed':
-    'funding.past_import.file label.past_import.file register.import_row register.import_count register.contour',
+    'funding.past_import.file label.past_import.file register.import_row register.import_count register.import.membership_count register.contour',
 };
 
 /** What a declaration erases needs no other reason. */
