@@ -55,13 +55,13 @@ export async function leadingFirst(
   first: readonly string[],
   day: string,
 ): Promise<ListedRow[]> {
-  const { headcount } = await sortableFigures(ctx);
+  const { raised, headcount } = await sortableFigures(ctx);
   const funds = await countedFunds(ctx, day);
   const champions = new Set(first);
   const keyed = rows.map((row) => ({
     row,
     group: isClosedOn(row.activeUntil, day) ? 2 : Number(!champions.has(row.slug)),
-    cents: funds.get(row.id) ?? -1,
+    cents: champions.has(row.slug) ? (raised.get(row.rank) ?? -1) * 100 : (funds.get(row.id) ?? -1),
     people: headcount.get(row.rank) ?? -1,
   }));
   return keyed
