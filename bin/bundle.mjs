@@ -2,7 +2,7 @@
 import { copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { build } from 'esbuild';
+import { build, stop } from 'esbuild';
 import { placePackages, preparePlaces } from './prepare-places.mjs';
 
 /** The command line, then the files that it starts as a thread or a process. */
@@ -67,6 +67,8 @@ export async function bundle(root, outdir) {
     metafile: true,
     plugins: [prebuiltAssets, ownPlaces, locations],
   });
+  // Its process holds over 1 GB, and would live as long as the server that was just built.
+  await stop();
   for (const name of readdirSync(outdir))
     writeFileSync(join(outdir, name), inLatin1(readFileSync(join(outdir, name), 'utf8')));
   copyFileSync(await preparePlaces(), join(outdir, 'places.jsonl'));
