@@ -327,6 +327,15 @@ function awardJobs(pages: Pages, share: number): MeasuredJob[] {
       },
     },
     {
+      name: 'awards-page',
+      size,
+      needs: ['awards-import'],
+      run: async ({ lead }) => {
+        const page = await lead.navigate('/financements/enveloppes/fonds');
+        return () => void page.withStatus(200);
+      },
+    },
+    {
       name: 'awards-again',
       size,
       needs: ['awards-import'],

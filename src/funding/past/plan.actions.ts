@@ -14,9 +14,11 @@ import type { ImportSource, PlannedAward } from './rules.ts';
 import { withTerms } from './terms.actions.ts';
 
 const batchSize = 500;
-const bytesPerAward = 2_000;
+const bytesPerAward = 2_500;
 /** For the indexes of names, and each row's outcome. */
-const planningBytesEach = 1_500;
+const planningBytesEach = 500;
+/** For the award that a row adds. A row that was imported before adds none. */
+const bytesPerNewRow = 1_500;
 
 /** Reads the books that a file is compared with, and plans its rows. */
 export async function planAwards(
@@ -42,16 +44,20 @@ export async function planAwards(
   for (const one of await applicationsOfUnits(ctx, rows.map(legalUnitOf), undefined, ids))
     if (one.call.envelope.standing === envelope.standing && isInterested(hand, one))
       ownUnits.add(legalUnitOf(one));
-  requireRoom(awards.length + rows.length, planningBytesEach);
+  const earlier = await earlierImports(
+    ctx,
+    rows.map((row) => row.key),
+  );
+  const standing = new Set(awards.flatMap(({ recorded }) => (recorded?.entries.length ? recorded.id : [])));
+  const newRows = Math.max(0, rows.length - earlier.filter((one) => standing.has(one.awardId)).length);
+  const count = awards.length + rows.length;
+  requireRoom(count, planningBytesEach + (newRows * bytesPerNewRow) / count);
   return planRows(read, file, {
     envelope,
     today,
     awards,
     room: await readRoom(ctx, envelope.id),
-    earlier: await earlierImports(
-      ctx,
-      rows.map((row) => row.key),
-    ),
+    earlier,
     ownUnits,
   });
 }

@@ -4,7 +4,7 @@ import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { office } from '../model/permissions.ts';
-import { type AttributedAward, awardTerritories } from './attribution.queries.ts';
+import { type AttributedAward, awardTerritories, placedTerritories } from './attribution.queries.ts';
 import type { StoredAttribution } from './attribution.rules.ts';
 
 const subject = 'network/awards';
@@ -27,6 +27,8 @@ async function storeRows(tx: Tx, rows: readonly Row[]): Promise<void> {
 
 /** Stores the territories found since the last call. It writes nothing when there is none. */
 export async function storeAttributions(ctx: Ctx): Promise<void> {
+  // Without a label no award has a territory, so the awards need not be read.
+  if ((await placedTerritories(ctx)).length === 0) return;
   const rows = [...(await awardTerritories(ctx))]
     .filter(([, one]) => one.isToStore)
     .map(([id, { labelSlug, basis, holder }]) => ({ id, labelSlug, basis, holder }));

@@ -70,7 +70,7 @@ const labelledTerritories = cached({
  * A label that names no place takes the departments of its territory's spreadsheet or site.
  * A fictitious one takes none, so that it is proposed for no real award, and it leaves with its territory.
  */
-async function placedTerritories(ctx: Reader): Promise<LabelledTerritory[]> {
+export async function placedTerritories(ctx: Reader): Promise<LabelledTerritory[]> {
   const labels = await labelledTerritories(ctx);
   const teams = new Map(labels.map((one) => [one.slug, one.teamId]));
   const departments = new Map(
