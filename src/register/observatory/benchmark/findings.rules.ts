@@ -244,8 +244,8 @@ function specialityFinding(comparison: Comparison, speciality: TagShare, positio
         },
     ),
     note: noteOf(comparison, {
-      fr: `Entreprises auxquelles la liste donne le secteur ou le mot-clé «\u00a0${tag.label}\u00a0», parmi d’autres. Sur les ${list.counts.tags.length} secteurs et mots-clés essayés, le hasard seul donnerait un tel écart à moins d’un territoire sur vingt.${isConcentrated ? '' : bars.fr}`,
-      en: `Companies to which the list gives the sector or tag “${tag.label}”, among others. Over the ${list.counts.tags.length} sectors and tags that were tried, chance alone would give such a gap to fewer than one territory in twenty.${isConcentrated ? '' : bars.en}`,
+      fr: `Entreprises auxquelles la liste donne le secteur ou le mot-clé «\u00a0${tag.label}\u00a0», parmi d’autres. Sur les ${list.counts.tags.length} secteurs et mots-clés essayés, le hasard seul donnerait un tel écart à moins d’un territoire sur cent.${isConcentrated ? '' : bars.fr}`,
+      en: `Companies to which the list gives the sector or tag “${tag.label}”, among others. Over the ${list.counts.tags.length} sectors and tags that were tried, chance alone would give such a gap to fewer than one territory in a hundred.${isConcentrated ? '' : bars.en}`,
     }),
     isPublishable: mayPublish(comparison),
     hasPublicList: comparison.list.isPublic,

@@ -14,9 +14,9 @@ export interface TagShare {
 
 const ratioMin = 1.5;
 
-/** Every tag is tried, so each is held to its part of one chance in twenty (Bonferroni), and at least to one in a thousand. */
+/** Every tag is tried, so each is held to its part of one chance in a hundred (Bonferroni), and at least to one in a thousand. */
 function chanceMax(tags: readonly Tag[]): number {
-  return Math.min(0.001, 0.05 / tags.length);
+  return Math.min(0.001, 0.01 / tags.length);
 }
 
 function logChoose(all: number, some: number): number {
