@@ -226,7 +226,7 @@ onPeople('a finished import leaves no task, and an unrelated draft keeps its own
   assert.equal(await tasks(), 0, 'a preview that a corrected file replaced');
   await beginImport(lead, directory);
   assert.equal(await tasks(), 0, 'the same file again');
-  const facts = await sendFacts(lead, 'Entreprise;Date;Montant\nAlgolab;2024;5000\n');
+  const facts = await sendFacts(lead, 'Entreprise;Date;Montant\nAlgolab;2024;50000\n');
   assert.equal(await tasks(), 1);
   await lead.post(facts.root.querySelector('main form')?.getAttribute('action') ?? '', { act: 'apply' });
   assert.equal(await tasks(), 0, 'funding rounds');
