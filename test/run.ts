@@ -105,7 +105,8 @@ function refuse(reason: string): never {
 function groupsOf(tests: readonly Selected[]): Group[] {
   return [...Map.groupBy(tests, ({ kind }) => kind)].flatMap(([kind, own]) => {
     const isSplit = kind.split && own.length >= filesWorthSplitting;
-    const count = kind.apart ? own.length : isSplit ? processes : 1;
+    // Node's runner ends a process at its first file that has no test of the wanted name.
+    const count = kind.apart || options.name ? own.length : isSplit ? processes : 1;
     const parts = Map.groupBy(own, (_, index) => index % count).values();
     return [...parts].map((part) => ({ kind, files: part.map(({ file }) => file) }));
   });
