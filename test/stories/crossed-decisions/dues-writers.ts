@@ -244,6 +244,9 @@ export const coveredElsewhere: Record<string, string[]> = {
   'src/register/community/memberships/payments/repeats.story.test.ts': [
     'register/community/memberships/payments/repeats.actions.ts',
   ],
+  [story('community/memberships/payments/receipts')]: [
+    'register/community/memberships/outdated-receipts.actions.ts',
+  ],
   [story('community/memberships/payments/payments')]: [
     `POST ${members}/:id/paiements/nouveau`,
     `POST ${members}/:id/paiements/:payment`,
