@@ -46,6 +46,11 @@ async function withdrawals(world: World, team: Visitor): Promise<(() => Promise<
     });
   const editor = await addPage(team, { titleFr: 'Offre' }, 'Nos services.');
   await publishPage(team, editor);
+  // The write-leak tests replay the first post, and would take the ids in another's links for its owner's records.
+  await team.send((await team.get('/actualites/nouvelle')).form(formWords.publish), {
+    titleFr: 'Brève',
+    bodyFr: 'Un mot.',
+  });
   const eventId = await publishEvent(team, {});
   await publishReport(team, await draftReport(team, 2025));
   await confirm('/vues/nouvelle?vue=list', { nameFr: 'Tous', nameEn: 'All' });

@@ -166,6 +166,7 @@ export const resendForm: DeclaredForm<string | null> = declareForm({
   load: ({ params }): string | null => params['id'] ?? null,
   form: ({ lang }, id) => ({
     path: id === null ? '/courriels/renvoi' : `/courriels/${id}/renvoi`,
+    ...(id === null && { hidden: { act: 'all' } }),
     button: { label: mailWords.resend[lang], kind: 'secondary' },
   }),
   act: async (visit, id) =>
@@ -201,7 +202,7 @@ const causesForm: DeclaredForm<FailureCause[]> = declareForm({
 export const resendSeveral: Screen = byField('act', {
   causes: causesForm.postOn(showFailedMail),
   lift: liftForm.postOn(showFailedMail),
-  '': resendForm.postOn(showFailedMail),
+  all: resendForm.postOn(showFailedMail),
 });
 
 export const discardForm: DeclaredForm<string> = declareForm({

@@ -108,7 +108,7 @@ onPeople(
     const list = await administrator.get('/courriels');
     assert.match(list.text, /a@exemple\.invalid.*Le message est peut-être arrivé/);
     assert.doesNotMatch(list.text, /vraie@/);
-    assert.match((await administrator.post('/courriels/renvoi', {})).text, /0 message remis/);
+    assert.match((await administrator.post('/courriels/renvoi', { act: 'all' })).text, /0 message remis/);
     assert.match(
       (await administrator.submit(list, 'Abandonner, a@exemple.invalid')).text,
       /Aucun courriel en échec/,

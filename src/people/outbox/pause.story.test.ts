@@ -104,7 +104,7 @@ onPeople('a message that may have arrived is repeated only on request, under the
   server.answer = () => null;
   world.at('2026-11-25T09:00:00Z');
   const administrator = await world.enter('mandate/administrator');
-  await administrator.post('/courriels/renvoi', {});
+  await administrator.post('/courriels/renvoi', { act: 'all' });
   assert.deepEqual(await deliver(), { sent: 0, failed: 0 });
   const list = await administrator.get('/courriels');
   assert.ok(list.text.includes(failureWords.unconfirmed.fr));
