@@ -45,7 +45,7 @@ const recounted: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     '3,77 €': '3,76 €',
     '3,75 €': '3,74 €',
     '3,36 €': '3,34 €',
-    '3,24 €': '3,20 €',
+    '3,24 €': '3,2 €',
     '3,22 €': '3,19 €',
     '2,92 €': '2,89 €',
     '10 000 €': 'là où l’entreprise a son siège',

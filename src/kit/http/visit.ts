@@ -44,6 +44,8 @@ export interface NavLink {
   readonly label: string;
   /** Other addresses that belong to its section. */
   readonly also?: readonly string[];
+  /** The team typed its address. */
+  readonly isTyped?: boolean;
 }
 
 /** A saved view of a working list. */

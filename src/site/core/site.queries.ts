@@ -320,8 +320,12 @@ function siteLinks(
     also,
   });
   const linksOf = (menu: MenuName): NavLink[] => {
-    const entries = arranged(offeredEntries(state, territory, menu, emptyPaths), menus?.[menu]);
-    return offered(state, shownEntries(entries)).map(linkTo);
+    const own = offeredEntries(state, territory, menu, emptyPaths);
+    const ownPaths = new Set(own.map(({ path }) => path));
+    return offered(state, shownEntries(arranged(own, menus?.[menu]))).map((entry) => ({
+      ...linkTo(entry),
+      isTyped: !ownPaths.has(entry.path),
+    }));
   };
   return {
     areasOff: state.areasOff,

@@ -8,7 +8,7 @@ import { accessibilityLevels, frameWords } from '../../http/messages.ts';
 import type { NavLink, Visit } from '../../http/visit.ts';
 import { sections } from '../../http/workspace-sections.ts';
 import { ActingAs, Brand, DemoBanner, LanguageSwitch, SignOut } from '../frame-parts.tsx';
-import { typedHref } from '../rich-text/typed-href.ts';
+import { menuHref } from '../rich-text/typed-href.ts';
 import { SiteSearch } from '../site-search.tsx';
 
 const allSections: Said = { fr: 'Plan du site', en: 'Site map' };
@@ -67,7 +67,7 @@ export function SiteHeader({ visit }: { visit: Visit }): VNode {
               {site.nav.map((link) => (
                 <li key={link.path}>
                   <a
-                    href={typedHref(visit, link.path)}
+                    href={menuHref(visit, link)}
                     aria-current={link === current ? 'page' : undefined}
                     data-button={link.path === site.joinPath ? '' : undefined}
                   >
@@ -122,7 +122,7 @@ export function SiteFooter({ visit }: { visit: Visit }): VNode {
   const items = (links: readonly NavLink[]): VNode[] =>
     links.map((link) => (
       <li key={link.path}>
-        <a href={typedHref(visit, link.path)}>{link.label}</a>
+        <a href={menuHref(visit, link)}>{link.label}</a>
       </li>
     ));
   const legalPages = [
