@@ -1,10 +1,10 @@
 // A territory with two national lists, its findings, a dossier, a report and a paid membership.
 import assert from 'node:assert/strict';
 import { toCsv } from '#kit/formats/csv.ts';
-import { externalCallsPath } from '#label/candidatures/navigation.component.tsx';
+import { externalCallsPath } from '#label/candidature/candidatures/navigation.component.tsx';
+import { slideWords } from '#label/candidature/slides/messages.ts';
 import { dossierWords } from '#label/core/dossier.messages.ts';
-import { slideWords } from '#label/council-note/slides/messages.ts';
-import { externalWords } from '#label/external/messages.ts';
+import { externalWords } from '#label/elsewhere/external/messages.ts';
 import { memberWords } from '#register/community/memberships/messages.ts';
 import { findingWords } from '#register/observatory/findings/messages.ts';
 import { findingsPath } from '#register/public.ts';

@@ -14,7 +14,7 @@ import { openServer } from '#kit/db/server-source.ts';
 import { createDiskStore } from '#kit/files/disk-store.ts';
 import { gatherAssets } from '#kit/http/assets.ts';
 import { createLive } from '#kit/live/live.ts';
-import { readCallFile } from '#label/calls/call-file.rules.ts';
+import { readCallFile } from '#label/call/calls/call-file.rules.ts';
 import { loadPeopleExample } from '#people/example/example.ts';
 import { Visitor } from '../test/harness/visitor.ts';
 import { freshDatabase, postgresServer } from '../test/postgres/server.ts';

@@ -10,7 +10,7 @@ import { nextStepNames, callPageWords as words } from '#intake/calls/messages.ts
 import { phaseNames } from '#intake/public.ts';
 import { juryWords } from '#jury/panels/messages.ts';
 import { frameWords } from '#kit/http/messages.ts';
-import { draftCallWords } from '#label/calls/editor.messages.ts';
+import { draftCallWords } from '#label/call/calls/editor.messages.ts';
 import { labelCallPages } from '#label/overview/call-kind.page.ts';
 import { callWords as placeWords } from '#outreach/calls/messages.ts';
 import { placeCallPages } from '#outreach/review/call-kind.page.tsx';

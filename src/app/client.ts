@@ -26,7 +26,7 @@ import { startFocus } from '#kit/ui/focus.island.ts';
 import { keepUploads } from '#kit/ui/keep-upload.island.ts';
 import { startMenuCounts } from '#kit/ui/menu-counts.island.ts';
 import { startSearchShortcut } from '#kit/ui/search-shortcut.island.ts';
-import { startDossierDocument } from '#label/dossier/answers/document.island.ts';
+import { startDossierDocument } from '#label/candidature/dossier/answers/document.island.ts';
 import { startMailPreview } from '#people/outbox/mailings/preview.island.ts';
 import { startPasskeys } from '#people/passkeys/passkey.island.ts';
 import { startKeyPause } from '#register/actors/matching/key-pause.island.ts';

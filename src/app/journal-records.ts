@@ -3,8 +3,8 @@ import { fundingRecords } from '#funding/audit/records.queries.ts';
 import type { NamedRecord } from '#journal/entries.component.tsx';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { eyesOf } from '#label/candidatures/access.page.ts';
-import { listCandidatures } from '#label/candidatures/queries.ts';
+import { eyesOf } from '#label/candidature/candidatures/access.page.ts';
+import { listCandidatures } from '#label/candidature/candidatures/queries.ts';
 
 /**
  * For the journal's page: those of these records that the reader may open. For auditors only: a name beside each step

@@ -1,6 +1,6 @@
 import { grantCalls } from '#funding/decisions/ranking.page.tsx';
 import type { CallKind, MeetingKind } from '#jury/public.ts';
-import { labelSessions } from '#label/committee/meeting.page.ts';
+import { labelSessions } from '#label/examination/committee/meeting.page.ts';
 import { placeCalls } from '#outreach/review/jury.page.ts';
 import { addNamedActor } from '#register/team-table/editing/actions.ts';
 

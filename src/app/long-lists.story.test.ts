@@ -6,7 +6,7 @@ import { seatNumbersIn } from '#council/desks/form-reading.page.ts';
 import { readJsonFields } from '#kit/api/input.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { type Form, formOf, formValuesMax } from '#kit/http/form.ts';
-import { announcesTooManyRows } from '#label/call-editor/draft-form.rules.ts';
+import { announcesTooManyRows } from '#label/call/call-editor/draft-form.rules.ts';
 import { differenceBudget, textDifference } from '#label/core/text-difference.rules.ts';
 import { readTerritories } from '#label/model/territory.rules.ts';
 import { choicesMax, typedChoices, withChoices } from '#register/actors/fields/names.rules.ts';

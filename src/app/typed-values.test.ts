@@ -17,7 +17,11 @@ import { formOf } from '#kit/http/form.ts';
 import { readCondition } from '#kit/lists/filters.ts';
 import { shownValue } from '#kit/questionnaire/reading/shown.ts';
 import { ambiguityIn } from '#kit/tables/ambiguity.ts';
-import { exportedFigure, figureText, type SaidFigure } from '#label/dossier/figures/figure.component.tsx';
+import {
+  exportedFigure,
+  figureText,
+  type SaidFigure,
+} from '#label/candidature/dossier/figures/figure.component.tsx';
 import { measureIn } from '#label/model/call-content.rules.ts';
 import { readMoney, typedIn } from '#register/actors/company-facts/read-fact.rules.ts';
 import { readNumber } from '#register/actors/figures/read-number.rules.ts';

@@ -17,7 +17,7 @@ import type { Basemap } from '#kit/http/basemap.ts';
 import { jobsOf } from '#kit/jobs/job-list.ts';
 import { usualVisitorWaitMs } from '#kit/jobs/slow-pages.ts';
 import { connectLive, type LiveConnection } from '#kit/live/relay.ts';
-import { hideTypedFigures } from '#label/dossier/figures/upgrade.actions.ts';
+import { hideTypedFigures } from '#label/candidature/dossier/figures/upgrade.actions.ts';
 import { type NetworkOrder, runNetworkOrder } from '#network/members/orders.actions.ts';
 import { createIdentityProvider } from '#people/oidc/provider.gateway.ts';
 import { countMail } from '#people/outbox/failures.queries.ts';

@@ -1,9 +1,8 @@
-export { removeOfficeRecord, storeOfficeRecord } from './external/office-record.writes.ts';
-export { enterTerritories } from './past/territories.writes.ts';
-
 export {
   addTerritoryLink,
   lockTerritories,
   removeTerritoryLinks,
   replaceTerritoryNames,
-} from './territories/writes.ts';
+} from './candidature/territories/writes.ts';
+export { removeOfficeRecord, storeOfficeRecord } from './elsewhere/external/office-record.writes.ts';
+export { enterTerritories } from './elsewhere/past/territories.writes.ts';

@@ -4,8 +4,8 @@ import type { Locator, Page } from 'playwright-core';
 import { exampleId } from '#kit/base/ids.ts';
 import { autosaveWords } from '#kit/forms/autosave.messages.ts';
 import { frameWords } from '#kit/http/messages.ts';
-import { documentWords } from '#label/dossier/answers/messages.ts';
-import { writingWords } from '#label/dossier/writing/messages.ts';
+import { documentWords } from '#label/candidature/dossier/answers/messages.ts';
+import { writingWords } from '#label/candidature/dossier/writing/messages.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
 import { startApp } from './start-app.ts';
 

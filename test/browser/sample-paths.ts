@@ -112,7 +112,7 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/acteurs.csv': null,
   '/acteurs.json': null,
   '/labels.json': null,
-  // The example has no session: src/label/committee/label-committee.story.test.ts opens one, seats a committee and gives its advice.
+  // The example has no session: src/label/examination/committee/label-committee.story.test.ts opens one, seats a committee and gives its advice.
   '/jury/:session/seance': null,
   '/jury/:session/avis/:slug': null,
   '/jury/:session/avis/:slug/avis.pdf': null,
@@ -193,7 +193,7 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/sujets/council/deliberation/:id': `/sujets/council/deliberation/${exampleId('deliberation/soutien-digital-grenoble-2014')}`,
   '/appels/nouveau': '/appels/nouveau?depuis=french-tech-2019',
   '/appels/:slug': '/appels/french-tech-2019',
-  // Nothing is prepared in the example: src/label/call-editor/call-drafts.story.test.ts opens drafts and reads their pages.
+  // Nothing is prepared in the example: src/label/call/call-editor/call-drafts.story.test.ts opens drafts and reads their pages.
   // The list does not exist for the person who walks here.
   '/appels/brouillons': null,
   '/appels/brouillons/:slug': null,
@@ -281,7 +281,7 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/candidatures/:slug/dossier/engagements/:id': `${rehearsal}/dossier/engagements/${exampleId('commitment/repetition/E1')}`,
   '/candidatures/:slug/depots/:number/recepisse.pdf': null,
   '/candidatures/:slug/lettres': '/candidatures/digital-grenoble-2014/lettres',
-  // Nothing is advised in the example, so nothing waits for a decision: src/label/decisions/decision.story.test.ts goes there.
+  // Nothing is advised in the example, so nothing waits for a decision: src/label/examination/decisions/decision.story.test.ts goes there.
   '/decisions/:slug': null,
   '/decisions/:slug/projet': null,
   '/decisions/:slug/suspension': null,
@@ -334,7 +334,7 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/instruction/:slug/visites/:id': null,
   '/candidatures/:slug/dossier/visites/:id': null,
   '/candidatures/:slug/dossier/visites/:id/photos/:photo': null,
-  // Nothing is entrusted in the example: src/label/scoring/review.story.test.ts gives an expert a dossier.
+  // Nothing is entrusted in the example: src/label/examination/scoring/review.story.test.ts gives an expert a dossier.
   '/expertise/:assignment': null,
   '/expertise/:assignment/pieces/:id': null,
   '/expertise/:assignment/lettres/:id': null,

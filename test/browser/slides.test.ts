@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { papersWords } from '#council/papers/messages.ts';
 import { exampleId } from '#kit/base/ids.ts';
-import { noteWords } from '#label/council-note/messages.ts';
+import { noteWords } from '#label/candidature/council-note/messages.ts';
 import { convene, draftSitting } from '../harness/convocation-steps.ts';
 import { visitorAt } from '../harness/http-visitor.ts';
 import type { Visitor } from '../harness/visitor.ts';

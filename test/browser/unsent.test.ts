@@ -12,7 +12,7 @@ import { backgroundWords } from '#kit/forms/autosave.messages.ts';
 import { formWords } from '#kit/forms/messages.ts';
 import { unsentWords as w } from '#kit/forms/unsent/messages.ts';
 import { frameWords } from '#kit/http/messages.ts';
-import { letterSigningWords } from '#label/letters/signing.messages.ts';
+import { letterSigningWords } from '#label/candidature/letters/signing.messages.ts';
 import { gridWords } from '#register/team-table/table/grid-words.rules.ts';
 import { form as application, signUp } from '../harness/applying-steps.ts';
 import { openCallWithLease } from '../harness/draft-steps.ts';

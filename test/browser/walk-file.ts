@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { autosaveWords } from '#kit/forms/autosave.messages.ts';
-import { filingWords } from '#label/filing/messages.ts';
+import { filingWords } from '#label/candidature/filing/messages.ts';
 import { type Street, smallPdf, type Walker, wordsOf } from './walk.ts';
 
 // Part 5 of the journey: a candidature written by several people, supported from outside, checked and filed.

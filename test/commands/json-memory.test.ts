@@ -9,7 +9,9 @@ test('dossier files full of objects or brackets are refused within a heap of 256
     const texts = [objects(1_600_000), '['.repeat(5e6) + ']'.repeat(5e6), objects(149_000)];
     console.log(texts.map((text) => readSignedFile(Buffer.from(text), null).refusals[0].code).join(' '));
   });`;
-  const reader = await builtUrl(new URL('../../src/label/import/signed-file.rules.ts', import.meta.url));
+  const reader = await builtUrl(
+    new URL('../../src/label/elsewhere/import/signed-file.rules.ts', import.meta.url),
+  );
   const codes = execFileSync(process.execPath, [
     ...beforeScript,
     '--max-old-space-size=256',

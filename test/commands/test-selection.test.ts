@@ -14,8 +14,8 @@ const kindsOf = (part, names = []) => [...new Set(select(part, names, root).map(
 const everyFile = select('all', [], root).map(({ file }) => file);
 
 test('a folder selects its own tests, from wherever it is named, and its stories on the server with --all', () => {
-  assert.deepEqual(kindsOf('quick', ['src/label/dossier/']), ['embedded', 'rules']);
-  assert.deepEqual(kindsOf('all', ['src/label/dossier']), ['stories', 'rules']);
+  assert.deepEqual(kindsOf('quick', ['src/label/candidature/dossier/']), ['embedded', 'rules']);
+  assert.deepEqual(kindsOf('all', ['src/label/candidature/dossier']), ['stories', 'rules']);
   assert.deepEqual(runsOf('quick', ['db'], join(root, 'src/kit')), runsOf('quick', ['src/kit/db']));
   assert.ok(runsOf('quick', ['src/kit/db']).every((run) => run.includes(': src/kit/db/')));
 });

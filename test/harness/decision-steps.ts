@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { exampleId } from '#kit/base/ids.ts';
-import { findCandidature } from '#label/candidatures/queries.ts';
-import { readFiling } from '#label/filing/queries.ts';
+import { findCandidature } from '#label/candidature/candidatures/queries.ts';
+import { readFiling } from '#label/candidature/filing/queries.ts';
 import { type DepositContent, depositHash, frozenPart } from '#label/model/deposit-content.rules.ts';
 import { sqlOn } from './other-file.ts';
 import type { SeenPage, Visitor } from './visitor.ts';

@@ -2,12 +2,12 @@
 import { type Unzipped, unzipSync, zipSync } from 'fflate';
 import { privateFigureWords } from '#evidence/parts.tsx';
 import { signedDocument } from '#journal/public.ts';
-import { externalCallsPath, importPath } from '#label/candidatures/navigation.component.tsx';
+import { externalCallsPath, importPath } from '#label/candidature/candidatures/navigation.component.tsx';
+import type { DossierFile } from '#label/candidature/downloads/dossier-file.rules.ts';
+import { letterSigningWords } from '#label/candidature/letters/signing.messages.ts';
 import { dossierWords } from '#label/core/dossier.messages.ts';
-import type { DossierFile } from '#label/downloads/dossier-file.rules.ts';
-import { officeCallWords } from '#label/external/office-call.messages.ts';
-import { importWords } from '#label/import/messages.ts';
-import { letterSigningWords } from '#label/letters/signing.messages.ts';
+import { officeCallWords } from '#label/elsewhere/external/office-call.messages.ts';
+import { importWords } from '#label/elsewhere/import/messages.ts';
 import { membersPath, ownNetworkPath } from '#network/model/member.rules.ts';
 import { territoryWords } from '#network/territory/messages.ts';
 import { publishLabelCall } from './label-call-steps.ts';

@@ -1,4 +1,4 @@
-import { teamWords } from '#label/team/messages.ts';
+import { teamWords } from '#label/candidature/team/messages.ts';
 import { signIn } from './territories.ts';
 import type { Visitor } from './visitor.ts';
 import type { World } from './world.ts';

@@ -7,7 +7,7 @@ import { paymentWords } from '#funding/payments/messages.ts';
 import { meetingWords } from '#jury/meetings/messages.ts';
 import { juryWords } from '#jury/panels/messages.ts';
 import { exampleId } from '#kit/base/ids.ts';
-import { meetingKind } from '#label/jury/session-slug.rules.ts';
+import { meetingKind } from '#label/examination/jury/session-slug.rules.ts';
 import { membersPath } from '#register/community/memberships/rules.ts';
 import { apiAs } from './api-client.ts';
 import { press } from './bank-steps.ts';

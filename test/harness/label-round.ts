@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { meetingWords } from '#jury/meetings/messages.ts';
 import { exampleId } from '#kit/base/ids.ts';
-import { stepPath } from '#label/candidatures/selection.component.ts';
+import { stepPath } from '#label/candidature/candidatures/selection.component.ts';
+import { filingWords } from '#label/candidature/filing/messages.ts';
 import { outsideAdviceWords } from '#label/core/outside-advice.messages.ts';
 import { selectionStepNames } from '#label/core/selection.messages.ts';
-import { filingWords } from '#label/filing/messages.ts';
 import type { AdviceOutcome } from '#label/model/advice.rules.ts';
 import { writeAnswer } from './dossier-steps.ts';
 import { entrust, expertId, seat, session } from './jury-steps.ts';

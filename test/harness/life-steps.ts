@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { record } from '#journal/record.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import type { Role, Viewer } from '#kit/context/viewer.ts';
-import { takeStep } from '#label/candidatures/steps.actions.ts';
+import { takeStep } from '#label/candidature/candidatures/steps.actions.ts';
 import type { CandidatureEvent } from '#label/model/candidature-states.rules.ts';
 import type { NamedLabel } from '#label/model/label-request.rules.ts';
 import { addCandidature, addTerritory, sqlOn } from './other-file.ts';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { choiceWords, uploadWords } from '#kit/imports/messages.ts';
-import { importWords } from '#label/past/import.messages.ts';
+import { importWords } from '#label/elsewhere/past/import.messages.ts';
 import { spreadsheetWords } from '#network/spreadsheet/messages.ts';
 import { programmeFileShape } from '#results/public.ts';
 import { networkJson } from './network-site.ts';

@@ -1,7 +1,7 @@
 // A territory and its office, each on its own site.
 import assert from 'node:assert/strict';
-import { followUpWords } from '#label/follow-up/messages.ts';
-import { sharingWords } from '#label/follow-up/sharing.messages.ts';
+import { followUpWords } from '#label/held/follow-up/messages.ts';
+import { sharingWords } from '#label/held/follow-up/sharing.messages.ts';
 import { memberWords } from '#network/members/messages.ts';
 import { membersPath, ownNetworkPath } from '#network/model/member.rules.ts';
 import { territoryWords } from '#network/territory/messages.ts';

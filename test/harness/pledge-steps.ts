@@ -1,4 +1,4 @@
-import { outsideVoteWords } from '#label/team/outside-vote.messages.ts';
+import { outsideVoteWords } from '#label/candidature/team/outside-vote.messages.ts';
 import type { SeenPage, Visitor } from './visitor.ts';
 
 /** Enters a pledge of money in the dossier at `base`, `/candidatures/<slug>`. */

@@ -1,9 +1,9 @@
 // A dossier that gathers letters of support.
 
 import { sampleFiles } from '#kit/files/sample-files.ts';
-import { campaignWords } from '#label/campaign/messages.ts';
-import { externalWords } from '#label/external/messages.ts';
-import { fileWords } from '#label/letters/files/messages.ts';
+import { campaignWords } from '#label/candidature/campaign/messages.ts';
+import { fileWords } from '#label/candidature/letters/files/messages.ts';
+import { externalWords } from '#label/elsewhere/external/messages.ts';
 import { confirmImport, judgeList } from './import-steps.ts';
 import type { Answers } from './seen-form.ts';
 import type { SeenPage, Visitor } from './visitor.ts';

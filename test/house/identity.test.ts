@@ -22,7 +22,7 @@ test('only the rule of identity says whether two organisations are the same', ()
     '**/*.test.ts',
     'register/actors/actors/identity*',
     'sirene/**',
-    'label/{letters,import,filing,downloads}/**',
+    'label/*/{letters,import,filing,downloads}/**',
   ];
   const files = globSync('**/*.{ts,tsx}', { cwd: `${root}/src`, ignore });
   const found = files.filter((file) => ownRule.test(readFileSync(`${root}/src/${file}`, 'utf8')));

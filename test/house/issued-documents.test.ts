@@ -8,14 +8,14 @@ import { readSources } from './read-imports.ts';
 const notIssued: Readonly<Record<string, string>> = {
   'it renders the issued documents, and the mail that carries one': `people/documents/actions.ts
     people/documents/render.queries.ts people/outbox/attachment.queries.ts`,
-  'its feature stores the file, with its hash in the journal or the edition': `label/decisions/document.page.ts
+  'its feature stores the file, with its hash in the journal or the edition': `label/examination/decisions/document.page.ts
     council/publication/extract.page.tsx council/publication/publish.page.tsx reports/reading/document.component.ts
     reports/reading/issued.component.ts`,
   'a draft, a model or a sample': `council/minutes/download.page.ts council/publication/text.page.tsx
-    funding/applications/issued.queries.ts label/council-note/note.page.tsx label/downloads/page.ts
-    label/letters/model/page.ts people/letterhead/page.tsx council/papers/texts.page.tsx`,
+    funding/applications/issued.queries.ts label/candidature/council-note/note.page.tsx label/candidature/downloads/page.ts
+    label/candidature/letters/model/page.ts people/letterhead/page.tsx council/papers/texts.page.tsx`,
   'it describes today': `funding/audit/report.page.tsx register/community/memberships/receipt.page.ts results/core/download.page.ts
-    site/guides/technical.page.tsx site/legal/record.page.ts label/committee/briefing/page.tsx`,
+    site/guides/technical.page.tsx site/legal/record.page.ts label/examination/committee/briefing/page.tsx`,
   'a copy without names, for a visitor of a demonstration': 'jury/meetings/file.page.ts',
 };
 

@@ -11,7 +11,7 @@ const exceptions = {
     register/for-companies/access/invitation.page.tsx`,
   'a shared form says it': `council/member-import/import.page.tsx council/member-import/renewal.page.tsx
     council/members/substitute.page.ts funding/awards/steps.page.tsx funding/decisions/ranking.page.tsx
-    funding/selections/award-acts.page.ts funding/selections/payment-acts.page.ts label/calls/late-filing.page.ts
+    funding/selections/award-acts.page.ts funding/selections/payment-acts.page.ts label/call/calls/late-filing.page.ts
     outreach/review/jury.page.ts funding/applicants/contact.page.tsx outreach/applications/contact.page.ts
     register/for-companies/access/merge.page.ts`,
   'it exists only in a demo, whose mail never leaves': 'app/example-story/play.page.ts',

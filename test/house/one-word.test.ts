@@ -29,13 +29,13 @@ const rules: readonly Rule[] = [
   },
   { files: /^src\/label/, lang: 'fr', dropped: /\b(le|du|au) jury\b/i, instead: 'comité' },
   {
-    files: /^src\/(label\/(follow-up|commitments)|evidence\/core)/,
+    files: /^src\/(label\/\w+\/(follow-up|commitments)|evidence\/core)/,
     lang: 'fr',
     dropped: /annoncé/i,
     instead: 'promis',
   },
   {
-    files: /^src\/(label\/(follow-up|commitments)|evidence\/core)/,
+    files: /^src\/(label\/\w+\/(follow-up|commitments)|evidence\/core)/,
     lang: 'en',
     dropped: /announced/i,
     instead: 'pledged',
@@ -47,7 +47,7 @@ const rules: readonly Rule[] = [
     instead: 'application, resolution',
   },
   {
-    files: /^(?!.*(label\/filing|funding\/(core|calls|exchanges))\/)/,
+    files: /^(?!.*(label\/candidature\/filing|funding\/(core|calls|exchanges))\/)/,
     lang: 'fr',
     dropped: /répétition/i,
     instead: 'essai',

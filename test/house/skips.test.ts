@@ -32,7 +32,7 @@ test('a test that reads a PDF’s text outside a story can be skipped', () => {
 
 test('CI runs the files of `npm test` that use a program or a font again with Node alone', () => {
   const files = select('rest', [nodeAlone.name], root).map(({ file }) => file);
-  for (const file of ['kit/pdf/letterhead', 'kit/lists/export', 'label/decisions/decision.story'])
+  for (const file of ['kit/pdf/letterhead', 'kit/lists/export', 'label/examination/decisions/decision.story'])
     assert.ok(files.includes(`src/${file}.test.ts`), file);
   assert.ok(!files.includes('src/kit/base/money.test.ts'));
 });

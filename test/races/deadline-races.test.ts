@@ -3,8 +3,8 @@ import { after, test } from 'node:test';
 import { record } from '#journal/record.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
-import { openDeadline } from '#label/candidatures/deadlines.actions.ts';
-import { settleDeadlines } from '#label/deadlines/actions.ts';
+import { openDeadline } from '#label/candidature/candidatures/deadlines.actions.ts';
+import { settleDeadlines } from '#label/held/deadlines/actions.ts';
 import type { LabelTables } from '#label/model/tables.ts';
 import { race, serverWorld } from './server-world.ts';
 

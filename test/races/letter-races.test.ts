@@ -5,10 +5,10 @@ import { sql } from 'kysely';
 import { exampleId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
-import { inviteLetter, revokeLetter } from '#label/letters/invitation.actions.ts';
-import type { LetterDraft } from '#label/letters/letter-form.rules.ts';
-import { letterVersions } from '#label/letters/queries.ts';
-import { signLetter } from '#label/letters/signing.actions.ts';
+import { inviteLetter, revokeLetter } from '#label/candidature/letters/invitation.actions.ts';
+import type { LetterDraft } from '#label/candidature/letters/letter-form.rules.ts';
+import { letterVersions } from '#label/candidature/letters/queries.ts';
+import { signLetter } from '#label/candidature/letters/signing.actions.ts';
 import { race, serverWorld } from './server-world.ts';
 
 const world = await serverWorld();

@@ -11,7 +11,7 @@ import { ok } from '#kit/base/result.ts';
 import { inTransaction } from '#kit/db/connection.ts';
 import { createDiskStore } from '#kit/files/disk-store.ts';
 import type { FileStore } from '#kit/files/file-store.ts';
-import { noteWords } from '#label/council-note/messages.ts';
+import { noteWords } from '#label/candidature/council-note/messages.ts';
 import { loadPeopleExample } from '#people/example/example.ts';
 import { checkBackup, restoreBackup } from '../../src/cli/backup/restore-backup.ts';
 import { type BackupReport, writeBackup } from '../../src/cli/backup/write-backup.ts';

@@ -4,7 +4,7 @@ import { encodingWords } from '#kit/forms/encoding/messages.ts';
 import { formWords } from '#kit/forms/messages.ts';
 import { choiceWords, uploadWords } from '#kit/imports/messages.ts';
 import type { Encoding } from '#kit/tables/encoding.ts';
-import { importWords } from '#label/past/import.messages.ts';
+import { importWords } from '#label/elsewhere/past/import.messages.ts';
 import { cfonb120 } from '../harness/bank-statement.ts';
 import { payableLoans, upload } from '../harness/bank-steps.ts';
 import { answerEncoding, beginImport, checkColumns, sendOwnFile } from '../harness/import-steps.ts';

@@ -4,7 +4,7 @@ import { sql } from 'kysely';
 import { record } from '#journal/record.ts';
 import { ok } from '#kit/base/result.ts';
 import { declaredLinks, declaredReferences } from '#kit/context/declared-tables.ts';
-import { writingWords } from '#label/dossier/writing/messages.ts';
+import { writingWords } from '#label/candidature/dossier/writing/messages.ts';
 import { eraseExpiredMail } from '#people/privacy/retention.actions.ts';
 import { askLink, newestLink } from '../harness/claim-steps.ts';
 import { eraseAt } from '../harness/community-steps.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { choiceWords, separatorWords, uploadWords } from '#kit/imports/messages.ts';
-import { importWords } from '#label/past/import.messages.ts';
+import { importWords } from '#label/elsewhere/past/import.messages.ts';
 import { checkColumns, confirmImport, sendOwnFile } from '../harness/import-steps.ts';
 import { ownProgramme } from '../harness/own-programme.ts';
 import type { SeenPage, Visitor } from '../harness/visitor.ts';

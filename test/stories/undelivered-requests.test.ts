@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { applicantWords } from '#funding/applicants/messages.ts';
 import { setupWords } from '#jury/setup/messages.ts';
-import { juryWords } from '#label/jury/messages.ts';
+import { juryWords } from '#label/examination/jury/messages.ts';
 import { missionSurveyWords } from '#outreach/mission-survey/messages.ts';
 import { mailWords } from '#register/for-companies/introductions/mail.messages.ts';
 import { companySideWords, stageNames } from '#register/for-companies/introductions/request.messages.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { firstReceiptRoles, receiptRoles } from '#label/filing/receipt-roles.messages.ts';
+import { firstReceiptRoles, receiptRoles } from '#label/candidature/filing/receipt-roles.messages.ts';
 import { filesFolder } from '../harness/files-folder.ts';
 import { pdfText, withoutPdftotext } from '../harness/pdf-text.ts';
 import { fixture, readSnapshot, select } from './snapshot.ts';

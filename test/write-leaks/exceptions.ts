@@ -109,8 +109,8 @@ export const sharedReferences: ReadonlySet<string> = new Set([
 /** Edit forms in which `two-edits.ts` can make no second save, each with the test of its conflict. */
 export const conflictTests: Readonly<Record<string, string>> = {
   '/acteurs/comparaison': 'src/register/observatory/benchmark/benchmark.story.test.ts',
-  '/appels/brouillons/:slug': 'src/label/call-editor/call-drafts.story.test.ts',
-  '/appels/brouillons/:slug/fichier': 'src/label/call-editor/call-drafts.story.test.ts',
+  '/appels/brouillons/:slug': 'src/label/call/call-editor/call-drafts.story.test.ts',
+  '/appels/brouillons/:slug/fichier': 'src/label/call/call-editor/call-drafts.story.test.ts',
   '/conseil/seances/:slug/points/:rank/temps': 'src/council/debate/debate.story.test.ts',
   '/donnees-personnelles/conservation': 'src/people/privacy/retention-conflict.story.test.ts',
   '/places/:slug/candidature/pieces': 'src/app/drafts.story.test.ts',

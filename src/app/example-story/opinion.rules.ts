@@ -1,7 +1,7 @@
 // What the story writes for the committee and the decision, from the scores that the visitor gave.
 import type { Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
-import { overallKey } from '#label/decisions/decision.rules.ts';
+import { overallKey } from '#label/examination/decisions/decision.rules.ts';
 import type { CriterionReason } from '#label/model/advice.rules.ts';
 import { opinionWords } from './messages.ts';
 import { scoreScale } from './rules.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { exampleId } from '#kit/base/ids.ts';
-import { laterVoteWords } from '#label/filing/later-votes.messages.ts';
+import { laterVoteWords } from '#label/candidature/filing/later-votes.messages.ts';
 import { correct, linkWith } from '../../../test/harness/corrections.ts';
 import { pdfText } from '../../../test/harness/pdf-text.ts';
 import { newAssembly } from '../../../test/harness/real-assembly.ts';

@@ -4,15 +4,15 @@ import { record } from '#journal/record.ts';
 import { assert, present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
-import { publishAnnouncement, saveAnnouncement } from '../campaign/actions.ts';
-import { announcementOf } from '../campaign/queries.ts';
-import type { AnnouncementDraft } from '../campaign/rules.ts';
-import { findCandidature } from '../candidatures/queries.ts';
-import { coverAmong, readAssets } from '../dossier/embeds/queries.ts';
-import { storeListing } from '../letters/listing.actions.ts';
-import { defaultModel } from '../letters/model/rules.ts';
-import { invitationFor } from '../letters/requests/actions.ts';
-import { addVersion } from '../letters/signing.actions.ts';
+import { publishAnnouncement, saveAnnouncement } from '../candidature/campaign/actions.ts';
+import { announcementOf } from '../candidature/campaign/queries.ts';
+import type { AnnouncementDraft } from '../candidature/campaign/rules.ts';
+import { findCandidature } from '../candidature/candidatures/queries.ts';
+import { coverAmong, readAssets } from '../candidature/dossier/embeds/queries.ts';
+import { storeListing } from '../candidature/letters/listing.actions.ts';
+import { defaultModel } from '../candidature/letters/model/rules.ts';
+import { invitationFor } from '../candidature/letters/requests/actions.ts';
+import { addVersion } from '../candidature/letters/signing.actions.ts';
 
 /** The shape of `example/announcement.json`. */
 interface Content {

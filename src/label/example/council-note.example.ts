@@ -1,7 +1,7 @@
 import { exampleId } from '#kit/base/ids.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { storeNote } from '../council-note/actions.ts';
-import type { NoteContent } from '../council-note/rules.ts';
+import { storeNote } from '../candidature/council-note/actions.ts';
+import type { NoteContent } from '../candidature/council-note/rules.ts';
 
 export const rehearsalNoteId = exampleId('council-note');
 

@@ -8,20 +8,20 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { isPartialDate } from '#kit/dates/partial-date.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { findScope } from '#people/public.ts';
-import { addEdition } from '../call-editor/publish.actions.ts';
-import type { PublishFault } from '../calls/call-file.queries.ts';
-import { readCallFile } from '../calls/call-file.rules.ts';
-import { type Candidature, findCandidature } from '../candidatures/queries.ts';
-import { storeLocalTeam } from '../follow-up/mission/actions.ts';
-import type { JuryTables } from '../model/jury.tables.ts';
-import type { PastStep } from '../model/past-step.rules.ts';
+import { addEdition } from '../call/call-editor/publish.actions.ts';
+import type { PublishFault } from '../call/calls/call-file.queries.ts';
+import { readCallFile } from '../call/calls/call-file.rules.ts';
+import { type Candidature, findCandidature } from '../candidature/candidatures/queries.ts';
 import {
   type PastCandidature,
   type PastWaiver,
   storePastCandidature,
   storePastStep,
   storePastWaiver,
-} from '../past/actions.ts';
+} from '../elsewhere/past/actions.ts';
+import { storeLocalTeam } from '../held/follow-up/mission/actions.ts';
+import type { JuryTables } from '../model/jury.tables.ts';
+import type { PastStep } from '../model/past-step.rules.ts';
 import {
   addRehearsal,
   examplePerson,

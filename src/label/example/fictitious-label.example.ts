@@ -12,8 +12,8 @@ import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { enterOrganisation } from '#people/writes.ts';
+import { editionFor } from '../elsewhere/past/actions.ts';
 import type { PastStep } from '../model/past-step.rules.ts';
-import { editionFor } from '../past/actions.ts';
 import { addPastExample } from './example.ts';
 
 export interface FictitiousCommitment

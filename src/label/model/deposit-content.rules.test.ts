@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { sha256 } from '#kit/base/ids.ts';
 import { present } from '#kit/base/result.ts';
 import { canonicalJson } from '#kit/formats/canonical-json.ts';
-import { readCallFile } from '../calls/call-file.rules.ts';
+import { readCallFile } from '../call/calls/call-file.rules.ts';
 import {
   type DepositContent,
   type DraftToFreeze,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { readCallFile } from '../calls/call-file.rules.ts';
+import { readCallFile } from '../call/calls/call-file.rules.ts';
 import { lastReplyDay, replyPeriod } from './reply-period.rules.ts';
 
 const told = new Date('2026-12-01T10:00:00Z');

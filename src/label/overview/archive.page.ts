@@ -2,11 +2,11 @@ import { findPiece, type Piece } from '#evidence/public.ts';
 import type { ArchiveFile } from '#intake/public.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { issuedFile } from '#people/documents/actions.ts';
-import { findDeposit, lastDeposit } from '../candidatures/deposits.queries.ts';
-import { findCandidature } from '../candidatures/queries.ts';
-import { attachmentsOf } from '../downloads/attachments.component.ts';
-import { readPrintedDossier } from '../downloads/queries.ts';
-import { filedDossier, variantOf } from '../downloads/source.component.ts';
+import { findDeposit, lastDeposit } from '../candidature/candidatures/deposits.queries.ts';
+import { findCandidature } from '../candidature/candidatures/queries.ts';
+import { attachmentsOf } from '../candidature/downloads/attachments.component.ts';
+import { readPrintedDossier } from '../candidature/downloads/queries.ts';
+import { filedDossier, variantOf } from '../candidature/downloads/source.component.ts';
 
 /** For the office's zip: the last filed version's PDF, and its documents that are not among the team's uploads. Checks no right. */
 export async function filedDocuments(

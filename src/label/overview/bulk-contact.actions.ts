@@ -2,8 +2,8 @@ import { type EachResult, type Repeated, runForEach } from '#journal/action.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
-import type { FileNow } from '../candidatures/progress.queries.ts';
-import { type ChangeContactRefusal, changeContact } from '../examination/contact.actions.ts';
+import type { FileNow } from '../candidature/candidatures/progress.queries.ts';
+import { type ChangeContactRefusal, changeContact } from '../examination/examination/contact.actions.ts';
 
 /** Names this contact for those of these candidatures that have another. */
 export function changeEachContact<Row extends FileNow>(

@@ -6,10 +6,10 @@ import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { bulkFieldForm } from '#kit/lists/bulk-form.tsx';
 import { teamOf } from '#people/public.ts';
-import { toTeams } from '../candidatures/mailed.component.ts';
-import { candidatureConflicts } from '../candidatures/membership.queries.ts';
+import { toTeams } from '../candidature/candidatures/mailed.component.ts';
+import { candidatureConflicts } from '../candidature/candidatures/membership.queries.ts';
 import { instructionRefusals, instructionWords } from '../core/office.messages.ts';
-import { actionInput } from '../examination/access.page.ts';
+import { actionInput } from '../examination/examination/access.page.ts';
 import { changeEachContact } from './bulk-contact.actions.ts';
 import { type FileRow, filesList } from './files-list.page.tsx';
 

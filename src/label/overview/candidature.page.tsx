@@ -17,18 +17,16 @@ import { Fold } from '#kit/ui/fold.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { type PageOptions, page } from '#kit/ui/page.tsx';
 import type { PageAction } from '#kit/ui/page-head.tsx';
-import { auditWords, noticeWords } from '../audits/messages.ts';
-import { labelActWords, renewalWords } from '../audits/renewal.messages.ts';
-import { campaignWords } from '../campaign/messages.ts';
-import { announcedAt, announcedPage } from '../campaign/public.page.tsx';
-import { eyesOf, knownCandidature } from '../candidatures/access.page.ts';
-import { onTheMap } from '../candidatures/competitors.queries.ts';
-import { mayCorrectOpening } from '../candidatures/corrections.queries.ts';
-import { type DepositStub, listDeposits } from '../candidatures/deposits.queries.ts';
-import { publicExpectations } from '../candidatures/expected-now.rules.ts';
-import { candidatureHistory, type RecordedStep } from '../candidatures/history.queries.ts';
-import { openingWords } from '../candidatures/messages.ts';
-import { fileNow } from '../candidatures/progress.queries.ts';
+import { campaignWords } from '../candidature/campaign/messages.ts';
+import { announcedAt, announcedPage } from '../candidature/campaign/public.page.tsx';
+import { eyesOf, knownCandidature } from '../candidature/candidatures/access.page.ts';
+import { onTheMap } from '../candidature/candidatures/competitors.queries.ts';
+import { mayCorrectOpening } from '../candidature/candidatures/corrections.queries.ts';
+import { type DepositStub, listDeposits } from '../candidature/candidatures/deposits.queries.ts';
+import { publicExpectations } from '../candidature/candidatures/expected-now.rules.ts';
+import { candidatureHistory, type RecordedStep } from '../candidature/candidatures/history.queries.ts';
+import { openingWords } from '../candidature/candidatures/messages.ts';
+import { fileNow } from '../candidature/candidatures/progress.queries.ts';
 import {
   type Candidature,
   findCandidature,
@@ -36,19 +34,18 @@ import {
   listCandidatures,
   pastSources,
   publicEyes,
-} from '../candidatures/queries.ts';
-import { mayAskRenewal } from '../candidatures/renewal.rules.ts';
-import { withValidity } from '../candidatures/shown-state.rules.ts';
+} from '../candidature/candidatures/queries.ts';
+import { mayAskRenewal } from '../candidature/candidatures/renewal.rules.ts';
+import { withValidity } from '../candidature/candidatures/shown-state.rules.ts';
 import {
   ExpectedLine,
   StandingBadge,
   StandingNotice,
   StateBadge,
-} from '../candidatures/status.component.tsx';
-import { WaiverNote } from '../candidatures/waiver.component.tsx';
-import { listWaivers, type Waiver } from '../candidatures/waivers.queries.ts';
-import { agendaWords } from '../committee/messages.ts';
-import { committeeDay } from '../committee/session.queries.ts';
+} from '../candidature/candidatures/status.component.tsx';
+import { WaiverNote } from '../candidature/candidatures/waiver.component.tsx';
+import { listWaivers, type Waiver } from '../candidature/candidatures/waivers.queries.ts';
+import { announcementPath } from '../candidature/letters/paths.rules.ts';
 import { AreaLink } from '../core/area-link.component.tsx';
 import { Cited } from '../core/citation.component.tsx';
 import { Day } from '../core/day.component.tsx';
@@ -58,15 +55,20 @@ import { mayInstruct } from '../core/office.permissions.ts';
 import { pastWords } from '../core/past.messages.ts';
 import { labelPermissions, lifePermissions } from '../core/permissions.ts';
 import { recordWords } from '../corrections/messages.ts';
-import { CredentialLink, notified, PublicDecisions } from '../decisions/decision.component.tsx';
-import { grantedLabels } from '../decisions/grants.queries.ts';
-import { decisionWords } from '../decisions/messages.ts';
-import { readDecisions } from '../decisions/queries.ts';
-import { PublicCommitments } from '../follow-up/commitment.component.tsx';
-import { isFollowed } from '../follow-up/follow-up-form.rules.ts';
-import { engagementWords, followUpWords } from '../follow-up/messages.ts';
-import { followUpWithResolutions } from '../follow-up/queries.ts';
-import { announcementPath } from '../letters/paths.rules.ts';
+import { correctionPath } from '../elsewhere/past/paths.rules.ts';
+import { agendaWords } from '../examination/committee/messages.ts';
+import { committeeDay } from '../examination/committee/session.queries.ts';
+import { CredentialLink, notified, PublicDecisions } from '../examination/decisions/decision.component.tsx';
+import { grantedLabels } from '../examination/decisions/grants.queries.ts';
+import { decisionWords } from '../examination/decisions/messages.ts';
+import { readDecisions } from '../examination/decisions/queries.ts';
+import { auditWords, noticeWords } from '../held/audits/messages.ts';
+import { labelActWords, renewalWords } from '../held/audits/renewal.messages.ts';
+import { PublicCommitments } from '../held/follow-up/commitment.component.tsx';
+import { isFollowed } from '../held/follow-up/follow-up-form.rules.ts';
+import { engagementWords, followUpWords } from '../held/follow-up/messages.ts';
+import { followUpWithResolutions } from '../held/follow-up/queries.ts';
+import { LabelToday } from '../held/network/label-today.component.tsx';
 import type { CallParameters } from '../model/call-content.rules.ts';
 import type { Step } from '../model/candidature-states.rules.ts';
 import type { HistoryItem } from '../model/known-history.rules.ts';
@@ -74,8 +76,6 @@ import { labelYears } from '../model/label-deadlines.rules.ts';
 import { noCallSlug } from '../model/no-call.rules.ts';
 import { pastMoves } from '../model/past-step.rules.ts';
 import { publicStates } from '../model/support-window.rules.ts';
-import { LabelToday } from '../network/label-today.component.tsx';
-import { correctionPath } from '../past/paths.rules.ts';
 import { Case, teamSection } from './case.component.tsx';
 import { caseWords } from './case.messages.ts';
 

@@ -4,19 +4,19 @@ import { mayWithAny } from '#kit/context/viewer.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { EmptyState } from '#kit/ui/empty-state.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { callWords } from '../calls/messages.ts';
-import { AnnouncedCard } from '../campaign/public.page.tsx';
-import { listAnnounced } from '../campaign/queries.ts';
-import { eyesOf } from '../candidatures/access.page.ts';
-import { openingWords } from '../candidatures/messages.ts';
-import { type Candidature, listCandidatures } from '../candidatures/queries.ts';
-import { StandingBadge, StateBadge } from '../candidatures/status.component.tsx';
+import { callWords } from '../call/calls/messages.ts';
+import { AnnouncedCard } from '../candidature/campaign/public.page.tsx';
+import { listAnnounced } from '../candidature/campaign/queries.ts';
+import { eyesOf } from '../candidature/candidatures/access.page.ts';
+import { openingWords } from '../candidature/candidatures/messages.ts';
+import { type Candidature, listCandidatures } from '../candidature/candidatures/queries.ts';
+import { StandingBadge, StateBadge } from '../candidature/candidatures/status.component.tsx';
 import { AreaLink } from '../core/area-link.component.tsx';
 import { labelRequestWords } from '../core/label-request.messages.ts';
 import { labelWords } from '../core/messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
+import { labelsWords } from '../held/network/messages.ts';
 import { noCallSlug } from '../model/no-call.rules.ts';
-import { labelsWords } from '../network/messages.ts';
 
 /** GET /candidatures: every candidature and where it stands. */
 export const showCandidatures: Screen = async (visit) => {

@@ -1,9 +1,9 @@
 import { sql } from 'kysely';
 import { cached } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { grantedLabelOf, selectGrantedLabel } from '../candidatures/label-facts.queries.ts';
-import { labelRequests } from '../candidatures/label-request.queries.ts';
-import { isFiled } from '../candidatures/progress.queries.ts';
+import { grantedLabelOf, selectGrantedLabel } from '../candidature/candidatures/label-facts.queries.ts';
+import { labelRequests } from '../candidature/candidatures/label-request.queries.ts';
+import { isFiled } from '../candidature/candidatures/progress.queries.ts';
 import type { CandidatureState } from '../model/candidature-states.rules.ts';
 import type { LabelRequest, NamedLabel } from '../model/label-request.rules.ts';
 

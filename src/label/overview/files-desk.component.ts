@@ -3,11 +3,11 @@ import type { AnsweredCall, Completeness, Desk, NotedApplication, NoteStore } fr
 import type { Lang } from '#kit/base/i18n.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { TeamConflicts } from '../candidatures/membership.queries.ts';
-import type { FileNow } from '../candidatures/progress.queries.ts';
+import type { TeamConflicts } from '../candidature/candidatures/membership.queries.ts';
+import type { FileNow } from '../candidature/candidatures/progress.queries.ts';
 import { mayInstruct, officePermissions } from '../core/office.permissions.ts';
+import { juryResultsFor } from '../examination/scoring/ranks.queries.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
-import { juryResultsFor } from '../scoring/ranks.queries.ts';
 import { typedAnswers } from './answers.queries.ts';
 
 const stepEvents = { completude: 'completeness_accepted', demande: 'round_opened' } as const;

@@ -3,7 +3,13 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay, timeZone } from '#kit/dates/instant.ts';
 import { namePattern } from '#kit/db/mentions.ts';
 import type { Slice } from '#kit/lists/list.ts';
-import { type FileNow, fileOf, filesNow, isFiled, withEditions } from '../candidatures/progress.queries.ts';
+import {
+  type FileNow,
+  fileOf,
+  filesNow,
+  isFiled,
+  withEditions,
+} from '../candidature/candidatures/progress.queries.ts';
 import { type FileFilters, type FileSort, filedStates } from './file-filters.rules.ts';
 
 export interface FileList {

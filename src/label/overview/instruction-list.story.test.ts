@@ -20,7 +20,7 @@ import { sqlOn } from '../../../test/harness/other-file.ts';
 import { attachFile } from '../../../test/harness/piece-steps.ts';
 import { storedRow } from '../../../test/harness/stored.ts';
 import { story, type World } from '../../../test/harness/world.ts';
-import { requestRefusals } from '../examination/messages.ts';
+import { requestRefusals } from '../examination/examination/messages.ts';
 import { readFileFilters } from './file-filters.rules.ts';
 import { listFiles } from './files.queries.ts';
 import { sheetWords } from './files-sheets.messages.ts';

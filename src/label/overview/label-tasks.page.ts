@@ -5,20 +5,20 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Role } from '#kit/context/viewer.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { firstRenewalDay } from '../audits/label-act.rules.ts';
-import { labelActWords, renewalWords } from '../audits/renewal.messages.ts';
-import { openEditions } from '../calls/queries.ts';
-import { isTeamRole } from '../candidatures/membership.queries.ts';
-import type { FileNow } from '../candidatures/progress.queries.ts';
-import { renewalsOf } from '../candidatures/renewal.queries.ts';
-import { lastLabelDay, standingOn } from '../candidatures/shown-state.rules.ts';
-import { commitmentsWithRenewals } from '../commitments/label-commitments.queries.ts';
-import { isCounted } from '../commitments/status.queries.ts';
-import { deadlineNames } from '../deadlines/messages.ts';
-import { listDeadlines, type OpenDeadline } from '../deadlines/queries.ts';
-import { reportsOf } from '../decisions/queries.ts';
+import { openEditions } from '../call/calls/queries.ts';
+import { isTeamRole } from '../candidature/candidatures/membership.queries.ts';
+import type { FileNow } from '../candidature/candidatures/progress.queries.ts';
+import { renewalsOf } from '../candidature/candidatures/renewal.queries.ts';
+import { lastLabelDay, standingOn } from '../candidature/candidatures/shown-state.rules.ts';
+import { commitmentsWithRenewals } from '../candidature/commitments/label-commitments.queries.ts';
+import { isCounted } from '../candidature/commitments/status.queries.ts';
+import { reportsOf } from '../examination/decisions/queries.ts';
+import { firstRenewalDay } from '../held/audits/label-act.rules.ts';
+import { labelActWords, renewalWords } from '../held/audits/renewal.messages.ts';
+import { deadlineNames } from '../held/deadlines/messages.ts';
+import { listDeadlines, type OpenDeadline } from '../held/deadlines/queries.ts';
+import { cachedLabelsOn } from '../held/network/labels.queries.ts';
 import { type Audience, deadlinePages, isDeadlineNear } from '../model/label-deadlines.rules.ts';
-import { cachedLabelsOn } from '../network/labels.queries.ts';
 
 export const labelTaskWords = {
   addCommitments: { fr: 'Ajouter les engagements', en: 'Add the commitments' },

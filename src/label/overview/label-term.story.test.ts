@@ -16,17 +16,17 @@ import { lastEntries, outbox, storedRow, storedRows } from '../../../test/harnes
 import { waysOn } from '../../../test/harness/ways-forward.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onPeople } from '../../../test/harness/world.ts';
-import { auditRefusals, auditWords, noticeWords as reportWords } from '../audits/messages.ts';
-import { labelActWords, renewalWords } from '../audits/renewal.messages.ts';
-import { openingWords } from '../candidatures/messages.ts';
-import { shownStateNames } from '../candidatures/shown-state.messages.ts';
-import { deadlineNames, deadlineWords, noOpenCall } from '../deadlines/messages.ts';
-import { actWords } from '../decisions/document.component.ts';
-import { decisionWords } from '../decisions/messages.ts';
-import { nextTermWords } from '../decisions/next-term.messages.ts';
-import { noticeWords, teamDecisionWords } from '../decisions/team.messages.ts';
-import { followUpWords, standingNames } from '../follow-up/messages.ts';
-import { labelsWords } from '../network/messages.ts';
+import { openingWords } from '../candidature/candidatures/messages.ts';
+import { shownStateNames } from '../candidature/candidatures/shown-state.messages.ts';
+import { actWords } from '../examination/decisions/document.component.ts';
+import { decisionWords } from '../examination/decisions/messages.ts';
+import { nextTermWords } from '../examination/decisions/next-term.messages.ts';
+import { noticeWords, teamDecisionWords } from '../examination/decisions/team.messages.ts';
+import { auditRefusals, auditWords, noticeWords as reportWords } from '../held/audits/messages.ts';
+import { labelActWords, renewalWords } from '../held/audits/renewal.messages.ts';
+import { deadlineNames, deadlineWords, noOpenCall } from '../held/deadlines/messages.ts';
+import { followUpWords, standingNames } from '../held/follow-up/messages.ts';
+import { labelsWords } from '../held/network/messages.ts';
 import { labelTaskWords } from './label-tasks.page.ts';
 import { workspaceWords } from './workspace.page.ts';
 

@@ -2,7 +2,7 @@ import { sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { candidatureOf, selectCandidatures } from '../candidatures/queries.ts';
+import { candidatureOf, selectCandidatures } from '../candidature/candidatures/queries.ts';
 import type { DecisionOutcome } from '../model/advice.rules.ts';
 
 export interface LastDecision {

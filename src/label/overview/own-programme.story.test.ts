@@ -21,13 +21,13 @@ import {
   signAlone,
 } from '../../../test/journey/label.ts';
 import { User } from '../../../test/journey/user.ts';
-import { callTemplates } from '../call-editor/queries.ts';
-import { findCandidature } from '../candidatures/queries.ts';
-import { commitmentWords } from '../commitments/messages.ts';
-import { noteWords } from '../council-note/messages.ts';
-import { registerCount } from '../dossier/figures/counts.queries.ts';
-import { labelsOn } from '../network/labels.queries.ts';
-import { agendaCandidatures } from '../team/council-request.queries.ts';
+import { callTemplates } from '../call/call-editor/queries.ts';
+import { findCandidature } from '../candidature/candidatures/queries.ts';
+import { commitmentWords } from '../candidature/commitments/messages.ts';
+import { noteWords } from '../candidature/council-note/messages.ts';
+import { registerCount } from '../candidature/dossier/figures/counts.queries.ts';
+import { agendaCandidatures } from '../candidature/team/council-request.queries.ts';
+import { labelsOn } from '../held/network/labels.queries.ts';
 import { workspace } from './workspace.page.ts';
 
 const slug = 'armor-numerique-territoire-d-innovation';

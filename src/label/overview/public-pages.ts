@@ -5,9 +5,9 @@ import {
   rehearsalFlag,
   type SearchReader,
 } from '#kit/context/public-pages.ts';
-import { listAnnounced } from '../campaign/queries.ts';
-import { listCandidatures } from '../candidatures/queries.ts';
-import { textIn } from '../letters/model/rules.ts';
+import { listAnnounced } from '../candidature/campaign/queries.ts';
+import { listCandidatures } from '../candidature/candidatures/queries.ts';
+import { textIn } from '../candidature/letters/model/rules.ts';
 import { applicationChanges } from './page-dates.queries.ts';
 
 async function applications({ ctx }: SearchReader): Promise<Entry[]> {

@@ -15,10 +15,10 @@ import { sqlOn } from '../../../test/harness/other-file.ts';
 import { seedsToPlay } from '../../../test/harness/seeds.ts';
 import { linksOn, waysOn } from '../../../test/harness/ways-forward.ts';
 import { onPeople } from '../../../test/harness/world.ts';
-import { firstRenewalDay } from '../audits/label-act.rules.ts';
-import { renewalsOf } from '../candidatures/renewal.queries.ts';
-import { readAudit } from '../decisions/audit.queries.ts';
-import { presentText, readDecisions } from '../decisions/queries.ts';
+import { renewalsOf } from '../candidature/candidatures/renewal.queries.ts';
+import { readAudit } from '../examination/decisions/audit.queries.ts';
+import { presentText, readDecisions } from '../examination/decisions/queries.ts';
+import { firstRenewalDay } from '../held/audits/label-act.rules.ts';
 import { firstAuditDay } from '../model/label-deadlines.rules.ts';
 
 const turn = fc.oneof(

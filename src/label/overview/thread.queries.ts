@@ -1,5 +1,5 @@
 import type { PartialDate } from '#kit/dates/partial-date.ts';
-import type { Candidature } from '../candidatures/queries.ts';
+import type { Candidature } from '../candidature/candidatures/queries.ts';
 
 // What the label tells the page that follows a candidature from its sources to its euros. Texts are in the reader's language.
 

@@ -6,8 +6,8 @@ import { addJury, gridOf } from '../../../test/harness/jury-rows.ts';
 import { session } from '../../../test/harness/jury-steps.ts';
 import { addLabelled, stepOn } from '../../../test/harness/life-steps.ts';
 import { story, type World } from '../../../test/harness/world.ts';
-import { labelActWords, renewalWords } from '../audits/renewal.messages.ts';
-import { deadlineNames } from '../deadlines/messages.ts';
+import { labelActWords, renewalWords } from '../held/audits/renewal.messages.ts';
+import { deadlineNames } from '../held/deadlines/messages.ts';
 import { workspace } from './workspace.page.ts';
 
 /** The path and due date of a person's tasks with this label. Each must be linked from « Mon espace » and open. */

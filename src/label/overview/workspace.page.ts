@@ -19,38 +19,43 @@ import {
   type WorkspaceSource,
 } from '#kit/http/workspace.ts';
 import { listOrganisations } from '#people/public.ts';
-import { draftName } from '../call-editor/draft.component.tsx';
-import { listEditionDrafts } from '../call-editor/queries.ts';
-import { callKey } from '../calls/late-filing.queries.ts';
-import { callDoor } from '../calls/opening-period.rules.ts';
-import { listCalls } from '../calls/queries.ts';
-import { draftDeadline } from '../candidatures/deadline.queries.ts';
-import type { ExpectedAct } from '../candidatures/expected-now.rules.ts';
-import { candidatureConflicts, isTeamRole } from '../candidatures/membership.queries.ts';
-import { openingWords } from '../candidatures/messages.ts';
-import { type FileNow, fileNow, filesInProgress, pastFiles } from '../candidatures/progress.queries.ts';
-import { findCandidature } from '../candidatures/queries.ts';
+import { draftName } from '../call/call-editor/draft.component.tsx';
+import { listEditionDrafts } from '../call/call-editor/queries.ts';
+import { callKey } from '../call/calls/late-filing.queries.ts';
+import { callDoor } from '../call/calls/opening-period.rules.ts';
+import { listCalls } from '../call/calls/queries.ts';
+import { draftDeadline } from '../candidature/candidatures/deadline.queries.ts';
+import type { ExpectedAct } from '../candidature/candidatures/expected-now.rules.ts';
+import { candidatureConflicts, isTeamRole } from '../candidature/candidatures/membership.queries.ts';
+import { openingWords } from '../candidature/candidatures/messages.ts';
+import {
+  type FileNow,
+  fileNow,
+  filesInProgress,
+  pastFiles,
+} from '../candidature/candidatures/progress.queries.ts';
+import { findCandidature } from '../candidature/candidatures/queries.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { pastWords } from '../core/past.messages.ts';
-import { silenceDay } from '../decisions/appeal-clock.rules.ts';
-import { chainWords } from '../decisions/messages.ts';
-import { signaturesBy } from '../decisions/queries.ts';
-import { type DecisionLine, listDecisionFiles } from '../decisions/record.queries.ts';
-import { outcomeNames } from '../decisions/team.messages.ts';
-import { externalTasks, externalTools } from '../external/workspace.page.ts';
-import { followUpWords } from '../follow-up/messages.ts';
-import { juryWords } from '../jury/messages.ts';
-import { sessionOfCandidature } from '../jury/sessions.queries.ts';
+import { externalTasks, externalTools } from '../elsewhere/external/workspace.page.ts';
+import { territoriesPath } from '../elsewhere/past/paths.rules.ts';
+import { labelsWithoutTerritory } from '../elsewhere/past/queries.ts';
+import { territoryLinkWords } from '../elsewhere/past/territories.messages.ts';
+import { silenceDay } from '../examination/decisions/appeal-clock.rules.ts';
+import { chainWords } from '../examination/decisions/messages.ts';
+import { signaturesBy } from '../examination/decisions/queries.ts';
+import { type DecisionLine, listDecisionFiles } from '../examination/decisions/record.queries.ts';
+import { outcomeNames } from '../examination/decisions/team.messages.ts';
+import { juryWords } from '../examination/jury/messages.ts';
+import { sessionOfCandidature } from '../examination/jury/sessions.queries.ts';
+import { entrustedTo, invitationsOf } from '../examination/scoring/expertise.queries.ts';
+import { findReview } from '../examination/scoring/reviews.queries.ts';
+import { siteVisitsOf } from '../examination/site-visits/queries.ts';
+import { followUpWords } from '../held/follow-up/messages.ts';
 import { answersFor } from '../model/approval-chain.rules.ts';
 import { takesReviews } from '../model/candidature-states.rules.ts';
 import { labelStates } from '../model/label-on.rules.ts';
 import { labelRequests } from '../model/request-life.rules.ts';
-import { territoriesPath } from '../past/paths.rules.ts';
-import { labelsWithoutTerritory } from '../past/queries.ts';
-import { territoryLinkWords } from '../past/territories.messages.ts';
-import { entrustedTo, invitationsOf } from '../scoring/expertise.queries.ts';
-import { findReview } from '../scoring/reviews.queries.ts';
-import { siteVisitsOf } from '../site-visits/queries.ts';
 import { labelTasks } from './label-tasks.page.ts';
 import { candidatureNamedBy, lastDecisionsOf, lastFiled } from './last-decisions.queries.ts';
 

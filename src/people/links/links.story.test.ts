@@ -4,7 +4,7 @@ import { record } from '#journal/record.ts';
 import { ok } from '#kit/base/result.ts';
 import { declaredLinks } from '#kit/context/declared-tables.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { letterLinkKind } from '#label/letters/link-kind.rules.ts';
+import { letterLinkKind } from '#label/candidature/letters/link-kind.rules.ts';
 import { surveyLinkKind } from '#register/actors/core/link-kinds.rules.ts';
 import { setUpLinkKind } from '#site/settings/link-kind.rules.ts';
 import { addItem, convene, draftSitting } from '../../../test/harness/convocation-steps.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { dataDeclarations } from '#app/data.ts';
 import { declaredLinks } from '#kit/context/declared-tables.ts';
-import { readingLinkKind } from '#label/team/link-kind.rules.ts';
+import { readingLinkKind } from '#label/candidature/team/link-kind.rules.ts';
 import { surveyLinkKind } from '#register/actors/core/link-kinds.rules.ts';
 import { isLinkSecret, linkHash, linkState, newLink } from './rules.ts';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { shownStateNames } from '#label/candidatures/shown-state.messages.ts';
-import { territoryLinkWords } from '#label/past/territories.messages.ts';
+import { shownStateNames } from '#label/candidature/candidatures/shown-state.messages.ts';
+import { territoryLinkWords } from '#label/elsewhere/past/territories.messages.ts';
 import { yearWords } from '#network/members/years.messages.ts';
 import { yearsPath } from '#network/members/years.rules.ts';
 import { nationalWords } from '#network/national/messages.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { commitmentRefusals } from '#label/commitments/messages.ts';
-import { engagementWords } from '#label/follow-up/messages.ts';
+import { commitmentRefusals } from '#label/candidature/commitments/messages.ts';
+import { engagementWords } from '#label/held/follow-up/messages.ts';
 import { labelTaskWords } from '#label/overview/label-tasks.page.ts';
 import { ownNetworkPath } from '#network/public.ts';
 import { territoryWords as networkWords } from '#network/territory/messages.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { exampleId } from '#kit/base/ids.ts';
-import { decisionWords } from '#label/decisions/messages.ts';
+import { decisionWords } from '#label/examination/decisions/messages.ts';
 import { bringToAdvice, handOn } from '../../../test/harness/decision-steps.ts';
 import { addCandidature, addTerritory, sqlOn } from '../../../test/harness/other-file.ts';
 import { askForLabel } from '../../../test/harness/several-labels.ts';

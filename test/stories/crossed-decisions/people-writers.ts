@@ -1,8 +1,8 @@
 // What writes letters and contacts between a decision and its undo, and the routes that need no move.
 
 import assert from 'node:assert/strict';
-import { letterWords } from '#label/letters/messages.ts';
-import { pairWords } from '#label/letters/pairs/messages.ts';
+import { letterWords } from '#label/candidature/letters/messages.ts';
+import { pairWords } from '#label/candidature/letters/pairs/messages.ts';
 import { saveForm } from '../../harness/actor-steps.ts';
 import { signPledge } from '../../harness/dossier-steps.ts';
 import { confirmImport, judgeList } from '../../harness/import-steps.ts';

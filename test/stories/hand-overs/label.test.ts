@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { briefingPath } from '#label/jury/session-slug.rules.ts';
+import { briefingPath } from '#label/examination/jury/session-slug.rules.ts';
 import { personalLinks } from '../../harness/convocation-steps.ts';
 import { enterExpert } from '../../harness/jury-steps.ts';
 import { publishLabelCall } from '../../harness/label-call-steps.ts';

@@ -1,13 +1,13 @@
 // Three companies are asked for a letter. This is what the test knows of each, and what every reader must then see.
 import assert from 'node:assert/strict';
 import { commitmentsOf } from '#evidence/public.ts';
-import { campaignWords } from '#label/campaign/messages.ts';
-import { findCandidature } from '#label/candidatures/queries.ts';
-import { sentNote } from '#label/council-note/documents.component.ts';
-import { readNoteFacts } from '#label/council-note/facts.queries.ts';
-import { receivedText } from '#label/council-note/supporters.rules.ts';
-import { letterWords } from '#label/letters/messages.ts';
-import { requestWords } from '#label/letters/requests/messages.ts';
+import { campaignWords } from '#label/candidature/campaign/messages.ts';
+import { findCandidature } from '#label/candidature/candidatures/queries.ts';
+import { sentNote } from '#label/candidature/council-note/documents.component.ts';
+import { readNoteFacts } from '#label/candidature/council-note/facts.queries.ts';
+import { receivedText } from '#label/candidature/council-note/supporters.rules.ts';
+import { letterWords } from '#label/candidature/letters/messages.ts';
+import { requestWords } from '#label/candidature/letters/requests/messages.ts';
 import { apiAs } from '../../harness/api-client.ts';
 import { waitAMinute } from '../../harness/publishing-steps.ts';
 import { askFromTable, deliverLetterMail } from '../../harness/signatory-steps.ts';

@@ -1,11 +1,11 @@
 // Every way of answering a request, and every change of its contact.
 import assert from 'node:assert/strict';
-import { copyWords } from '#label/letters/copies/messages.ts';
-import { listingWords } from '#label/letters/listing.messages.ts';
-import { offerWords } from '#label/letters/offers/messages.ts';
-import { pairWords } from '#label/letters/pairs/messages.ts';
-import { refusalWords } from '#label/letters/refusals/messages.ts';
-import { requestWords } from '#label/letters/requests/messages.ts';
+import { copyWords } from '#label/candidature/letters/copies/messages.ts';
+import { listingWords } from '#label/candidature/letters/listing.messages.ts';
+import { offerWords } from '#label/candidature/letters/offers/messages.ts';
+import { pairWords } from '#label/candidature/letters/pairs/messages.ts';
+import { refusalWords } from '#label/candidature/letters/refusals/messages.ts';
+import { requestWords } from '#label/candidature/letters/requests/messages.ts';
 import { saveForm } from '../../harness/actor-steps.ts';
 import { signPledge } from '../../harness/dossier-steps.ts';
 import { mergeProfiles } from '../../harness/merge-steps.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { letterSigningWords } from '#label/letters/signing.messages.ts';
+import { letterSigningWords } from '#label/candidature/letters/signing.messages.ts';
 import { mailingWords } from '#people/outbox/mailing.messages.ts';
 import { issuePersonalLinks } from '#people/sign-in/operator.actions.ts';
 import { saveForm } from '../../../../test/harness/actor-steps.ts';

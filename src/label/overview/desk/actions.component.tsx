@@ -1,11 +1,11 @@
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { PageAction } from '#kit/ui/page-head.tsx';
-import { takesOutsideAdvice } from '../../committee/advice.queries.ts';
 import { PdfButton } from '../../core/download-links.component.tsx';
 import { instructionWords } from '../../core/office.messages.ts';
 import { mayInstruct } from '../../core/office.permissions.ts';
 import { outsideAdviceWords } from '../../core/outside-advice.messages.ts';
+import { takesOutsideAdvice } from '../../examination/committee/advice.queries.ts';
 import { takesReviews } from '../../model/candidature-states.rules.ts';
 import { eventsFor } from '../../model/candidature-steps.rules.ts';
 import { overviewWords } from './messages.ts';

@@ -21,8 +21,8 @@ import { sqlOn } from '../../../../test/harness/other-file.ts';
 import { storedRow } from '../../../../test/harness/stored.ts';
 import { filled } from '../../../../test/harness/wording.ts';
 import { onPeople, story } from '../../../../test/harness/world.ts';
-import { juryResultsWords } from '../../scoring/results.messages.ts';
-import { scoredVersions } from '../../scoring/reviews.queries.ts';
+import { juryResultsWords } from '../../examination/scoring/results.messages.ts';
+import { scoredVersions } from '../../examination/scoring/reviews.queries.ts';
 import { overviewWords as w } from './messages.ts';
 
 const figuresOn = (page) =>

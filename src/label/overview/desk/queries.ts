@@ -4,21 +4,21 @@ import { cached } from '#journal/public.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
-import type { Call } from '../../calls/queries.ts';
+import type { Call } from '../../call/calls/queries.ts';
 import {
   type Deposit,
   type DepositStub,
   findDeposit,
   listDeposits,
-} from '../../candidatures/deposits.queries.ts';
-import { candidatureConflicts } from '../../candidatures/membership.queries.ts';
-import { type FileNow, isFiled } from '../../candidatures/progress.queries.ts';
-import { candidatureById } from '../../candidatures/queries.ts';
-import { votesHeldBy } from '../../filing/filed-version.queries.ts';
-import { sessionOfCandidature } from '../../jury/sessions.queries.ts';
+} from '../../candidature/candidatures/deposits.queries.ts';
+import { candidatureConflicts } from '../../candidature/candidatures/membership.queries.ts';
+import { type FileNow, isFiled } from '../../candidature/candidatures/progress.queries.ts';
+import { candidatureById } from '../../candidature/candidatures/queries.ts';
+import { votesHeldBy } from '../../candidature/filing/filed-version.queries.ts';
+import { sessionOfCandidature } from '../../examination/jury/sessions.queries.ts';
+import { juryResultOf, type SessionResult } from '../../examination/scoring/ranks.queries.ts';
 import { takesReviews } from '../../model/candidature-states.rules.ts';
 import { type LabelRequest, labelRequestOf } from '../../model/label-request.rules.ts';
-import { juryResultOf, type SessionResult } from '../../scoring/ranks.queries.ts';
 import { type ComparedFigure, comparedFigures, type FiledFigures } from './figures.rules.ts';
 
 type Db = Pick<Ctx, 'db'>;

@@ -5,12 +5,12 @@ import { firstParagraph } from '#kit/formats/markdown.ts';
 import { asSyntax1 } from '#kit/formats/rich-text.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Card } from '#kit/ui/record/card.tsx';
-import type { Candidature } from '../../candidatures/queries.ts';
-import { figureText } from '../../dossier/figures/figure.component.tsx';
-import { PrintedFigures } from '../../downloads/figures.component.ts';
-import { downloadWords } from '../../downloads/messages.ts';
-import { DossierCover } from '../../filing/cover.component.tsx';
-import { langOf, textIn } from '../../letters/model/rules.ts';
+import type { Candidature } from '../../candidature/candidatures/queries.ts';
+import { figureText } from '../../candidature/dossier/figures/figure.component.tsx';
+import { PrintedFigures } from '../../candidature/downloads/figures.component.ts';
+import { downloadWords } from '../../candidature/downloads/messages.ts';
+import { DossierCover } from '../../candidature/filing/cover.component.tsx';
+import { langOf, textIn } from '../../candidature/letters/model/rules.ts';
 import { teamPageWords } from './messages.ts';
 import type { Opening } from './opening.queries.ts';
 

@@ -1,12 +1,12 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { findDeposit, lastDeposit } from '../../candidatures/deposits.queries.ts';
-import type { Candidature } from '../../candidatures/queries.ts';
-import { draftImages } from '../../dossier/answers/rules.ts';
-import type { SavedDraft } from '../../dossier/draft.queries.ts';
-import { coverAmong, readAssets } from '../../dossier/embeds/queries.ts';
-import { chosenFigures, frozenFigure } from '../../filing/queries.ts';
-import { projectSummary } from '../../letters/model/queries.ts';
+import { findDeposit, lastDeposit } from '../../candidature/candidatures/deposits.queries.ts';
+import type { Candidature } from '../../candidature/candidatures/queries.ts';
+import { draftImages } from '../../candidature/dossier/answers/rules.ts';
+import type { SavedDraft } from '../../candidature/dossier/draft.queries.ts';
+import { coverAmong, readAssets } from '../../candidature/dossier/embeds/queries.ts';
+import { chosenFigures, frozenFigure } from '../../candidature/filing/queries.ts';
+import { projectSummary } from '../../candidature/letters/model/queries.ts';
 import { type CoverContent, type Frozen, frozenPart } from '../../model/deposit-content.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 

@@ -7,39 +7,47 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import type { PageAction } from '#kit/ui/page-head.tsx';
 import type { Stage } from '#kit/ui/record/stages.tsx';
-import { callWords } from '../../calls/messages.ts';
-import { lastEdition } from '../../calls/queries.ts';
-import { ownDossier } from '../../candidatures/access.page.ts';
-import { externalCall } from '../../candidatures/external.queries.ts';
-import { dossierFrame, publicCrumbs } from '../../candidatures/navigation.component.tsx';
-import { fileNow } from '../../candidatures/progress.queries.ts';
-import type { Candidature } from '../../candidatures/queries.ts';
-import { StandingBadge, StandingNotice, StateBadge } from '../../candidatures/status.component.tsx';
+import { callWords } from '../../call/calls/messages.ts';
+import { lastEdition } from '../../call/calls/queries.ts';
+import { ownDossier } from '../../candidature/candidatures/access.page.ts';
+import { NextStep } from '../../candidature/candidatures/desk.component.tsx';
+import { externalCall } from '../../candidature/candidatures/external.queries.ts';
+import { dossierFrame, publicCrumbs } from '../../candidature/candidatures/navigation.component.tsx';
+import { fileNow } from '../../candidature/candidatures/progress.queries.ts';
+import type { Candidature } from '../../candidature/candidatures/queries.ts';
+import {
+  StandingBadge,
+  StandingNotice,
+  StateBadge,
+} from '../../candidature/candidatures/status.component.tsx';
+import {
+  AwaitedRequests,
+  awaitedRequests,
+  requestPath,
+} from '../../candidature/dossier/awaited-requests.component.tsx';
+import { readDraft, type SavedDraft } from '../../candidature/dossier/draft.queries.ts';
+import { missingFrom, tasksOf, writingPath } from '../../candidature/dossier/tasks.rules.ts';
+import { uploadPath } from '../../candidature/dossier/word/access.page.ts';
+import { visibleTeamwork } from '../../candidature/dossier/writing/access.page.ts';
+import { draftProgress } from '../../candidature/drafting/progress.queries.ts';
+import { draftStages, filedStages } from '../../candidature/drafting/stages.component.ts';
 import { AreaLink } from '../../core/area-link.component.tsx';
 import { awaitedWords } from '../../core/awaited-requests.messages.ts';
 import { dossierNavWords, dossierWords } from '../../core/dossier.messages.ts';
 import { DownloadCard } from '../../core/download-links.component.tsx';
 import { labelPermissions } from '../../core/permissions.ts';
 import { questionnaireWords } from '../../core/questionnaire.messages.ts';
-import { AwaitedRequests, awaitedRequests, requestPath } from '../../dossier/awaited-requests.component.tsx';
-import { readDraft, type SavedDraft } from '../../dossier/draft.queries.ts';
-import { missingFrom, tasksOf, writingPath } from '../../dossier/tasks.rules.ts';
-import { uploadPath } from '../../dossier/word/access.page.ts';
-import { visibleTeamwork } from '../../dossier/writing/access.page.ts';
-import { draftProgress } from '../../drafting/progress.queries.ts';
-import { draftStages, filedStages } from '../../drafting/stages.component.ts';
-import { NextStep } from '../../examination/desk.component.tsx';
-import { requestWords } from '../../examination/messages.ts';
-import { externalWords } from '../../external/messages.ts';
-import { askedLabelForm } from '../../external/office-call.page.tsx';
-import { noLongerAsked, officeSteps } from '../../external/office-steps.page.tsx';
-import { ExternalBadge } from '../../external/status.component.tsx';
-import { importLinks } from '../../import/links.component.tsx';
+import { externalWords } from '../../elsewhere/external/messages.ts';
+import { askedLabelForm } from '../../elsewhere/external/office-call.page.tsx';
+import { noLongerAsked, officeSteps } from '../../elsewhere/external/office-steps.page.tsx';
+import { ExternalBadge } from '../../elsewhere/external/status.component.tsx';
+import { importLinks } from '../../elsewhere/import/links.component.tsx';
+import { requestWords } from '../../examination/examination/messages.ts';
+import { TeamVisits } from '../../examination/site-visits/plan.component.tsx';
+import { siteVisitsOf } from '../../examination/site-visits/queries.ts';
 import { eventsFor } from '../../model/candidature-steps.rules.ts';
 import { labelChoices } from '../../model/label-request.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
-import { TeamVisits } from '../../site-visits/plan.component.tsx';
-import { siteVisitsOf } from '../../site-visits/queries.ts';
 import { ChampionsCard, checkPath, missingCard, SupportCards, teamCard } from './cards.component.tsx';
 import { OpeningPages } from './opening.component.tsx';
 import { readOpening } from './opening.queries.ts';

@@ -2,13 +2,13 @@ import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Card } from '#kit/ui/record/card.tsx';
-import { WaiverNote } from '../../candidatures/waiver.component.tsx';
-import type { Waiver } from '../../candidatures/waivers.queries.ts';
+import { WaiverNote } from '../../candidature/candidatures/waiver.component.tsx';
+import type { Waiver } from '../../candidature/candidatures/waivers.queries.ts';
+import { progressOf, type Task, type TaskGroup, writingPath } from '../../candidature/dossier/tasks.rules.ts';
+import type { Teamwork } from '../../candidature/dossier/writing/rules.ts';
+import { TeamworkSummary } from '../../candidature/dossier/writing/summary.component.tsx';
 import { dossierWords } from '../../core/dossier.messages.ts';
 import { taskNames, taskTones } from '../../core/messages.ts';
-import { progressOf, type Task, type TaskGroup, writingPath } from '../../dossier/tasks.rules.ts';
-import type { Teamwork } from '../../dossier/writing/rules.ts';
-import { TeamworkSummary } from '../../dossier/writing/summary.component.tsx';
 
 interface Props {
   readonly visit: Visit;

@@ -5,9 +5,9 @@ import { inviteLetter } from '../../../../test/harness/letter-steps.ts';
 import type { SeenPage } from '../../../../test/harness/visitor.ts';
 import { filled } from '../../../../test/harness/wording.ts';
 import { story } from '../../../../test/harness/world.ts';
+import { stageWords } from '../../candidature/drafting/messages.ts';
+import { letterSigningWords } from '../../candidature/letters/signing.messages.ts';
 import { dossierNavWords } from '../../core/dossier.messages.ts';
-import { stageWords } from '../../drafting/messages.ts';
-import { letterSigningWords } from '../../letters/signing.messages.ts';
 import { teamPageWords } from './messages.ts';
 
 const file = '/candidatures/digital-grenoble-repetition';

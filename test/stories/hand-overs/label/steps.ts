@@ -1,10 +1,10 @@
 // One application, from its opening to its mission.
 
 import { papersWords } from '#council/papers/messages.ts';
-import { noteWords } from '#label/council-note/messages.ts';
-import { decisionWords, writeDecisionWords } from '#label/decisions/messages.ts';
-import { engagementWords } from '#label/follow-up/messages.ts';
-import { missionWords } from '#label/follow-up/mission/messages.ts';
+import { noteWords } from '#label/candidature/council-note/messages.ts';
+import { decisionWords, writeDecisionWords } from '#label/examination/decisions/messages.ts';
+import { engagementWords } from '#label/held/follow-up/messages.ts';
+import { missionWords } from '#label/held/follow-up/mission/messages.ts';
 import { saveForm } from '../../../harness/actor-steps.ts';
 import { convene, draftSitting } from '../../../harness/convocation-steps.ts';
 import { gridOf } from '../../../harness/jury-rows.ts';

@@ -1,0 +1,61 @@
+// What a dossier's first page shows below its summary. It holds public data only.
+import type { Lang } from '#kit/base/i18n.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { findingChart } from '#register/parts.tsx';
+import { findingPrefix, keptFindings } from '#register/public.ts';
+import type { AnswerBlock } from '../../../model/rich-answer.rules.ts';
+import type { Candidature } from '../../candidatures/queries.ts';
+import { directoryReader } from '../figures/counts.queries.ts';
+import { leadersBlock } from './champions.queries.ts';
+import { withCaveat } from './champions.rules.ts';
+import { brandingAmong, readAssets } from './queries.ts';
+import { findBlock } from './resolve.queries.ts';
+
+const [findingsMax, championsMax] = [3, 6];
+
+/** The champions with the finding on their share of the funds, whose note follows theirs. It is their title if all those that it counts are shown. */
+function withShare(champions: AnswerBlock, share: AnswerBlock, isTitle: boolean): AnswerBlock {
+  const texts = (lang: Lang): AnswerBlock[Lang] => {
+    const [own, { title, caption, caveat, definition, perimeter }] = [champions[lang], share[lang]];
+    return {
+      ...own,
+      ...(isTitle && { claim: title }),
+      caveat: withCaveat(
+        [!isTitle && `${title}.`, `${caption}.`, caveat].filter(Boolean).join(' '),
+        own.caveat ?? '',
+      ),
+      definition: `${own.definition} ${definition}`,
+      perimeter,
+    };
+  };
+  return { ...champions, fr: texts('fr'), en: texts('en') };
+}
+
+/**
+ * The first kept findings, with plain counts where there are too few, then the champions.
+ * An imported dossier keeps what its own site showed.
+ */
+export async function readOverview(reader: Ctx, dossier: Pick<Candidature, 'id'>): Promise<AnswerBlock[]> {
+  const imported = brandingAmong(await readAssets(reader, dossier.id))?.overview;
+  if (imported) return [...imported];
+  const ctx = await directoryReader({ ...reader, seesTeamOnly: false }, dossier.id);
+  if (!ctx) return [];
+  const all = await keptFindings(ctx);
+  const counted = all.find(({ key }) => key === 'champions-funds')?.values['count']?.fr;
+  const kept = all.map((finding) => ({
+    ...findingChart(finding, civilDay(ctx.now())),
+    id: findingPrefix + finding.key,
+  }));
+  const leaders = await leadersBlock(ctx, championsMax);
+  const share = leaders ? kept.find(({ id }) => id === `${findingPrefix}champions-funds`) : undefined;
+  const findings = kept.filter((one) => one !== share).slice(0, findingsMax);
+  const counts = findings.length < findingsMax ? await findBlock(ctx, dossier, [], 'figures') : null;
+  return [
+    ...(counts ? [counts] : []),
+    ...findings,
+    ...(leaders
+      ? [share ? withShare(leaders.block, share, Number(counted) <= championsMax) : leaders.block]
+      : []),
+  ];
+}

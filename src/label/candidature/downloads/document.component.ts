@@ -1,0 +1,387 @@
+import type { CitedDeliberation } from '#council/public.ts';
+import { sumAmounts, targetText } from '#evidence/public.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatAmount } from '#kit/base/money.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+import { formatDay } from '#kit/dates/instant.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import type { Dossier, DossierBlock } from '#kit/pdf/dossier.ts';
+import type { PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
+import { fillingWords } from '#kit/questionnaire/messages.ts';
+import { answerBlocks as replyBlocks } from '#kit/questionnaire/reading/shown.ts';
+import { lowerBoundWords } from '#register/public.ts';
+import { labelRequestWords } from '../../core/label-request.messages.ts';
+import { blockNotes } from '../../model/block-notes.rules.ts';
+import { type CallCriterion, repeatsItsName } from '../../model/call-content.rules.ts';
+import type { DepositCommitment, Filled, Frozen } from '../../model/deposit-content.rules.ts';
+import { colleges, holders } from '../../model/governance.rules.ts';
+import { blocksOf, type RichAnswer } from '../../model/rich-answer.rules.ts';
+import { votesText } from '../commitments/resolution.component.tsx';
+import { resolutionWords } from '../commitments/resolution.messages.ts';
+import { ruleBlocks } from '../dossier/governance/label-request.component.tsx';
+import { governanceWords } from '../dossier/governance/messages.ts';
+import { withAnswerKey } from '../dossier/word/keys.rules.ts';
+import { filingWords } from '../filing/messages.ts';
+import { overviewWords } from '../filing/overview.messages.ts';
+import { langOf, textIn } from '../letters/model/rules.ts';
+import { pledgeId } from '../letters/pledge.rules.ts';
+import { type Printing, pictureOf, writtenBlocks } from './answer-blocks.component.ts';
+import { attachmentName, attachmentsOf, printedSlotName } from './attachments.component.ts';
+import { type DrawChart, PrintedFigures } from './figures.component.ts';
+import { firstPage } from './first-page.component.ts';
+import { amountText, letterBlocks, printedPledge } from './letters.component.ts';
+import { downloadWords } from './messages.ts';
+import type { PrintedDossier } from './queries.ts';
+
+/** An application as a funder reads it. A chapter with nothing in it is left out. */
+export function dossierDocument(dossier: PrintedDossier, printing: Printing): Dossier {
+  const { lang, look } = printing;
+  const w = inLang(downloadWords, lang);
+  const { content, call } = dossier;
+  const cover = pictureOf(content.cover, content.cover?.alt[lang] ?? '', printing);
+  const notes = blockNotes(content, lang);
+  return {
+    ...documentFrame(dossier, lang),
+    layout: 'dossier',
+    subtitle: w.application,
+    coverText: call.name[lang],
+    coverPicture: cover && { ...cover, credit: content.cover?.credit ?? '' },
+    colour: look.colour ?? undefined,
+    // With a single criterion, the contents would have one line for all the answers.
+    contentsDepth: call.content.criteria.length === 1 && !dossier.isBefore09 ? 2 : 1,
+    issuedBefore010: dossier.isBefore010,
+    ...(notes ? notedBody(dossier, { ...printing, notes }) : earlierBody(dossier, printing)),
+  };
+}
+
+type Body = Pick<Dossier, 'firstPage' | 'opening' | 'blocks'>;
+
+function notedBody(dossier: PrintedDossier, printing: Printing): Body {
+  const { lang, notes } = printing;
+  const w = inLang(downloadWords, lang);
+  const { content, call } = dossier;
+  const figures = new PrintedFigures(call.content, content, lang, notes?.texts);
+  const sources: DossierBlock[] = [
+    ...(content.territory?.length ? [muted(w.covers(content.territory.join(', ')))] : []),
+    ...(figures.notes().length > 0 ? [{ kind: 'numberedNotes', notes: figures.notes() } as const] : []),
+  ];
+  return {
+    firstPage: firstPage(dossier, printing),
+    // They are in their chapters too, and come first only where the first page has no data.
+    opening: content.overview?.length ? [] : chapter(w.keyFigures, figures.keyFigures()),
+    blocks: chapters(dossier, lang, figures, (text, rich) => writtenBlocks(text, rich, printing), {
+      territory: [],
+      sources: chapter(overviewWords.notes[lang], sources),
+      drawChart: (title, items, shape): DossierBlock => ({
+        kind: 'data',
+        title,
+        noted: { caption: '', number: null },
+        content: { kind: 'drawing', shape, items },
+        source: '',
+      }),
+    }),
+  };
+}
+
+/** Of a version that was filed without a first page. Its files keep their bytes. */
+function earlierBody(dossier: PrintedDossier, printing: Printing): Body {
+  const { lang } = printing;
+  const w = inLang(downloadWords, lang);
+  const { content, call } = dossier;
+  const figures = new PrintedFigures(call.content, content, lang);
+  const definitions = [...Map.groupBy(blocksOf(content), (one) => one[lang].definition)].map(
+    ([definition, blocks]) => muted(`${blocks.map((one) => one[lang].title).join(', ')}. ${definition}`),
+  );
+  return {
+    opening: [
+      ...chapter(w.summary, summaryBlocks(dossier, lang)),
+      ...chapter(w.keyFigures, figures.keyFigures()),
+    ],
+    blocks: chapters(dossier, lang, figures, (text, rich) => writtenBlocks(text, rich, printing), {
+      sources: chapter(w.sources, [...figures.sources(), ...definitions]),
+    }),
+  };
+}
+
+/** The same in the layout of versions 1 and 2, whose files keep their bytes. */
+export function plainDocument(dossier: PrintedDossier, lang: Lang): PdfDocument {
+  const w = inLang(downloadWords, lang);
+  const figures = new PrintedFigures(dossier.call.content, dossier.content, lang);
+  return {
+    ...documentFrame(dossier, lang),
+    subtitle: `${w.application}\n${dossier.call.name[lang]}`,
+    blocks: [
+      ...chapter(w.keyFigures, figures.keyFigures()),
+      ...chapters<PdfBlock>(dossier, lang, figures, (text) => [{ kind: 'markdown', text, under: 2 }]),
+    ],
+  };
+}
+
+function documentFrame(dossier: PrintedDossier, lang: Lang): Omit<PdfDocument, 'blocks'> {
+  const w = inLang(downloadWords, lang);
+  const { candidature, content, deposit } = dossier;
+  const status = [!deposit && w.draft, candidature.standing === 'rehearsal' && w.fictitious].filter(Boolean);
+  return {
+    standard: 'ua-1',
+    lang,
+    cover: true,
+    title: content.title[lang],
+    status: status.join(' – ') || undefined,
+    meta: coverFacts(dossier, lang),
+    contents: w.contents,
+    footer: '',
+    at: dossier.at,
+  };
+}
+
+type Written<Block> = (text: string, rich: RichAnswer | undefined) => Block[];
+
+/** The chapters and charts that differ between layouts. */
+interface LayoutParts<Block> {
+  readonly territory?: readonly string[];
+  readonly sources?: readonly (Block | PdfBlock)[];
+  readonly drawChart?: DrawChart<Block>;
+}
+
+function chapters<Block>(
+  dossier: PrintedDossier,
+  lang: Lang,
+  figures: PrintedFigures,
+  written: Written<Block>,
+  { territory = dossier.content.territory, sources, drawChart }: LayoutParts<Block> = {},
+): (Block | PdfBlock)[] {
+  const w = inLang(downloadWords, lang);
+  const { content, call, deposit } = dossier;
+  const checksum: PdfBlock[] = deposit ? [{ kind: 'hash', label: w.checksum, value: deposit.sha256 }] : [];
+  return [
+    ...chapter<PdfBlock>(
+      filingWords.territory[lang],
+      territory?.length ? [{ kind: 'paragraph', text: territory.join(', ') }] : [],
+    ),
+    ...chapter(
+      fillingWords.questionnaire[lang],
+      content.questionnaire
+        ? replyBlocks(content.questionnaire.asked, content.questionnaire.answers, lang)
+        : [],
+    ),
+    ...call.content.criteria.flatMap((criterion, rank) =>
+      chapter(`${rank + 1}. ${criterion.name[lang]}`, [
+        ...answerBlocks(dossier, criterion, lang, written),
+        ...figures.ofCriterion(criterion.key, drawChart),
+        ...(dossier.isBefore09 ? [] : figures.cautions(criterion.key)),
+        ...missingFigures(dossier, criterion, lang),
+      ]),
+    ),
+    ...chapter(w.governance, governanceBlocks(content, lang)),
+    ...chapter(labelRequestWords.rules[lang], ruleBlocks(dossier.rules, lang)),
+    ...chapter(w.commitments, [...commitmentBlocks(dossier, lang), ...pledgeBlocks(dossier, lang)]),
+    ...chapter(filingWords.resolutions[lang], resolutionBlocks(dossier, lang)),
+    ...chapter(w.letters, letterBlocks(dossier, lang)),
+    ...chapter(filingWords.recommendations[lang], recommendationBlocks(content, lang)),
+    ...chapter(w.attachments, attachmentBlocks(dossier, lang)),
+    ...(sources ?? chapter(w.sources, figures.sources())),
+    ...checksum,
+  ];
+}
+
+function chapter<Block>(title: string, blocks: readonly Block[]): (Block | PdfBlock)[] {
+  return blocks.length === 0 ? [] : [{ kind: 'heading', level: 1, text: title }, ...blocks];
+}
+
+function muted(text: string): PdfBlock {
+  return { kind: 'paragraph', text, muted: true };
+}
+
+function summaryBlocks({ content: { summary } }: PrintedDossier, lang: Lang): PdfBlock[] {
+  return summary ? [{ kind: 'paragraph', text: textIn(summary, lang), lang: langOf(summary, lang) }] : [];
+}
+
+function coverFacts({ content, deposit, external, at }: PrintedDossier, lang: Lang): PdfFact[] {
+  const w = inLang(downloadWords, lang);
+  const sent = deposit && external?.deposit === deposit.number ? external : null;
+  return [
+    { label: w.applicant, value: content.carrier },
+    { label: labelRequestWords.asked[lang], value: content.label?.name[lang] ?? '' },
+    { label: w.organiser, value: deposit?.content.organiser ?? external?.organiser ?? '' },
+    { label: w.reference, value: sent?.reference ?? '' },
+    { label: w.version, value: deposit ? String(deposit.number) : '' },
+    {
+      label: sent || (deposit && !external) ? w.submittedOn : w.date,
+      value: sent ? formatPartialDate(sent.filed_on, lang) : formatDay(at, lang),
+    },
+  ].filter(({ value }) => value !== '');
+}
+
+/** Why an item is empty; null where the team gave no reason. */
+function reasonOf(filled: Filled<unknown> | undefined, lang: Lang): string | null {
+  if (filled && 'waived' in filled) return downloadWords.waived[lang](filled.waived[lang]);
+  return filled && 'blank' in filled && filled.blank !== ''
+    ? downloadWords.missingBecause[lang](filled.blank)
+    : null;
+}
+
+function answerBlocks<Block>(
+  { content: { answers }, isBefore09 }: PrintedDossier,
+  criterion: CallCriterion,
+  lang: Lang,
+  written: Written<Block>,
+): (Block | PdfBlock)[] {
+  const asks = isBefore09 || !repeatsItsName(criterion);
+  return criterion.questions.flatMap(({ key, ask }): (Block | PdfBlock)[] => {
+    const { answer, rich } = answers.find((one) => one.question === key) ?? {};
+    return [
+      ...(asks ? [{ kind: 'heading', level: 2, text: ask[lang] } as const] : []),
+      ...(answer && 'given' in answer
+        ? withAnswerKey(written(answer.given, rich), key, rich?.text ?? answer.given)
+        : withAnswerKey([muted(reasonOf(answer, lang) ?? downloadWords.missing[lang])], key, '')),
+    ];
+  });
+}
+
+function missingFigures({ call, content }: PrintedDossier, { key }: CallCriterion, lang: Lang): PdfBlock[] {
+  const missing = call.content.indicators.flatMap((indicator) => {
+    const filled = content.figures.find((one) => one.indicator === indicator.key)?.figure;
+    if (indicator.criterion !== key || (filled && 'given' in filled)) return [];
+    return [{ name: indicator.name[lang], reason: reasonOf(filled, lang) }];
+  });
+  const unexplained = missing.filter((one) => one.reason === null).map((one) => one.name);
+  return [
+    ...missing.flatMap(({ name, reason }) => (reason === null ? [] : muted(`${name}. ${reason}`))),
+    ...(unexplained.length === 0 ? [] : [muted(downloadWords.missingFigures[lang](unexplained))]),
+  ];
+}
+
+function governanceBlocks({ governance }: Frozen, lang: Lang): PdfBlock[] {
+  if (!governance?.seats.length) return [];
+  const w = inLang(governanceWords, lang);
+  const groups = colleges(governance.seats);
+  const total = groups.reduce((sum, one) => sum + one.seats, 0);
+  const bars = groups.map(({ college, seats }) => ({
+    label: college,
+    value: seats,
+    text: formatNumber(seats, lang),
+  }));
+  const rows = governance.seats.map((one) => [
+    one.college,
+    [holders[one.holder][lang], one.name, one.capacity, one.presides && w.presides, one.byRight && w.byRight]
+      .filter(Boolean)
+      .join(', '),
+    formatNumber(one.seats, lang),
+  ]);
+  return [
+    { kind: 'chart', caption: downloadWords.seatsByCategory[lang](formatNumber(total, lang)), bars },
+    { kind: 'table', caption: downloadWords.composition[lang], head: [w.college, w.holder, w.seats], rows },
+  ];
+}
+
+function pledgeBlocks(dossier: PrintedDossier, lang: Lang): PdfBlock[] {
+  const w = inLang(downloadWords, lang);
+  const listed = new Set(dossier.content.commitments.map(({ id }) => id));
+  const rows = dossier.letters.flatMap((letter) => {
+    const pledge = printedPledge(dossier, letter);
+    if (!pledge || listed.has(pledgeId(letter))) return [];
+    const amount = amountText(pledge.kind, pledge.amountCents, lang);
+    return [[pledge.wording, letter.structureName, amount, formatPartialDate(pledge.due, lang)]];
+  });
+  const head = [w.commitment, w.owner, w.amount, w.due];
+  return rows.length === 0 ? [] : [{ kind: 'table', caption: w.pledgesCaption, head, rows }];
+}
+
+function cents({ amountCents }: DepositCommitment): bigint | null {
+  return amountCents === null ? null : BigInt(amountCents);
+}
+
+export function commitmentTable(
+  commitments: readonly DepositCommitment[],
+  lang: Lang,
+  isEarlier = false,
+): PdfBlock {
+  const w = inLang(downloadWords, lang);
+  const rows = commitments.map((one) => [
+    (one.wording[lang] ?? one.wording.fr) +
+      (one.target ? `\n${targetText(one.target, lang)}` : '') +
+      (one.votes ? `\n${votesText(one.votes, lang)}` : ''),
+    one.owner,
+    amountText(one.kind, cents(one), lang),
+    formatPartialDate(one.due, lang),
+  ]);
+  return {
+    kind: 'table',
+    caption: isEarlier ? w.earlierCommitmentsCaption : w.commitmentsCaption,
+    head: [w.commitment, w.owner, w.amount, w.due],
+    rows,
+  };
+}
+
+function commitmentBlocks(
+  { content: { commitments, overview }, deposit }: PrintedDossier,
+  lang: Lang,
+): PdfBlock[] {
+  if (commitments.length === 0) return [];
+  const w = inLang(downloadWords, lang);
+  const cash = commitments.filter((one) => one.kind === 'cash');
+  // Earlier versions keep their bytes.
+  const showsKnownPart = !deposit || (deposit.documentVersion ?? 1) >= 3;
+  const bars = [...Map.groupBy(cash, (one) => one.owner)].map(([label, own]) => {
+    const { total, known, knownCount } = sumAmounts(own.map(cents));
+    if (showsKnownPart && total === null && knownCount > 0)
+      return {
+        label,
+        value: Number(known),
+        text: `${lowerBoundWords.atLeast[lang]} ${formatAmount(known, lang)}`,
+      };
+    return { label, value: total === null ? null : Number(total), text: formatAmount(total, lang) };
+  });
+  const isWorthAChart = bars.filter((one) => one.value !== null).length > 1;
+  return [
+    commitmentTable(commitments, lang, deposit !== null && !overview),
+    ...(isWorthAChart ? [{ kind: 'chart', caption: w.cashByPartner, bars } as const] : []),
+  ];
+}
+
+export function resolutionBlocks(
+  { deliberations, isBefore09 }: Pick<PrintedDossier, 'deliberations' | 'isBefore09'>,
+  lang: Lang,
+): PdfBlock[] {
+  const cited = ({ assembly, date, title, wording }: CitedDeliberation): string =>
+    `${assembly.name}, ${date === null ? downloadWords.noDate[lang] : formatPartialDate(date, lang)}\n${title[lang]} – ${wording[lang]}`;
+  const items = deliberations.map((vote) =>
+    vote.number && !isBefore09
+      ? `${resolutionWords.numbered[lang](vote.number.text)}, ${cited(vote)}`
+      : cited(vote),
+  );
+  return items.length === 0 ? [] : [{ kind: 'list', items }];
+}
+
+function recommendationBlocks({ recommendations = [] }: Frozen, lang: Lang): PdfBlock[] {
+  const w = inLang(filingWords, lang);
+  return recommendations.flatMap(({ asked, how, answer }): PdfBlock[] => [
+    { kind: 'quote', text: asked },
+    how === null
+      ? muted(w.unanswered)
+      : { kind: 'paragraph', text: how === 'corrected' ? `${w.correctedHere} ${answer}` : answer },
+  ]);
+}
+
+function attachmentBlocks(dossier: PrintedDossier, lang: Lang): PdfBlock[] {
+  const w = inLang(downloadWords, lang);
+  const rows = attachmentsOf(dossier).map((file) => [
+    file.number,
+    attachmentName(dossier, file, lang),
+    file.filename,
+  ]);
+  const table: PdfBlock = {
+    kind: 'table',
+    caption: w.attachmentsCaption,
+    head: [w.number, w.attachment, w.file],
+    rows,
+  };
+  return [
+    ...(rows.length === 0 ? [] : [table]),
+    ...dossier.content.pieces.flatMap(({ slot, piece }) =>
+      'given' in piece
+        ? []
+        : muted(`${printedSlotName(dossier, slot, lang)}. ${reasonOf(piece, lang) ?? w.missing}`),
+    ),
+  ];
+}

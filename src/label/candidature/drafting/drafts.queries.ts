@@ -1,0 +1,50 @@
+import { sql } from 'kysely';
+import { hasArea } from '#kit/context/areas.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { openEditions } from '../../call/calls/queries.ts';
+import { candidatureStates } from '../../model/candidature-states.rules.ts';
+import { mayStillChange } from '../../model/support-window.rules.ts';
+import { type Candidature, candidatureOf, selectCandidatures } from '../candidatures/queries.ts';
+
+/** The dossiers that this territory is still writing, the latest first. */
+export async function openDrafts(ctx: Ctx, organisationId: string): Promise<Candidature[]> {
+  const rows = await selectCandidatures(ctx)
+    .where('candidature.organisation_id', '=', organisationId)
+    .where('candidature.standing', '<>', 'historical')
+    .where('candidature.state', 'in', candidatureStates.filter(mayStillChange))
+    .where(sql<boolean>`not exists (select from label.external_call
+      where candidature_id = candidature.id and (filed_on is not null or decision is not null))`)
+    .execute();
+  return rows
+    .map(candidatureOf)
+    .filter((one) => hasArea(ctx, one.isExternal ? 'applying' : 'labels'))
+    .reverse();
+}
+
+/** The questions whose answer is ready, or left blank with a reason. */
+export async function finishedQuestions(
+  ctx: Pick<Ctx, 'db'>,
+  candidatureId: string,
+): Promise<ReadonlySet<string>> {
+  const { rows } = await sql<{ question: string }>`select question from label.answer
+    where candidature_id = ${candidatureId} and (blank_reason is not null or (readiness = 'ready' and text ~ '\\S'))`.execute(
+    ctx.db,
+  );
+  return new Set(rows.map((row) => row.question));
+}
+
+/** Where a territory starts an application, and whether it ever did. */
+export async function firstApplication(
+  ctx: Ctx,
+  organisationId: string,
+): Promise<{ readonly path: string; readonly isStarted: boolean }> {
+  const { rows } =
+    await sql`select from label.candidature where organisation_id = ${organisationId} limit 1`.execute(
+      ctx.db,
+    );
+  const hasOpenCall = hasArea(ctx, 'labels') && (await openEditions(ctx)).length > 0;
+  return {
+    path: hasOpenCall ? '/candidatures/nouvelle' : '/candidatures/externes',
+    isStarted: rows.length > 0,
+  };
+}
