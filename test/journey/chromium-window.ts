@@ -10,6 +10,8 @@ export function chromiumWindow(page: Page, direct: string): Window {
   /** Clicks, then waits for the next page, whether the browser or Turbo loads it. */
   const leaveBy = async (element: Locator, method: string): Promise<void> => {
     await unfold(element);
+    // Turbo fetches a link that is under the pointer, and its click then sends no request.
+    await page.mouse.move(0, 0);
     await page.evaluate(() => document.querySelector('main')?.setAttribute('data-left', ''));
     const [response] = await Promise.all([
       page.waitForResponse((one) => {
@@ -22,8 +24,8 @@ export function chromiumWindow(page: Page, direct: string): Window {
     ]);
     status = response.status();
     await page.locator('html:not([aria-busy],[data-turbo-preview]) main:not([data-left])').waitFor();
-    // On a busy machine, a job shows its progress first.
-    if (page.url().includes('/traitements/')) await page.locator('main:not(:has(#progress))').waitFor();
+    // On a busy machine, a job shows its progress first, on a page that reloads itself under any click.
+    await page.locator('main:not(:has(.progress[data-followed]))').waitFor({ timeout: 120_000 });
     await page.waitForLoadState();
   };
 

@@ -131,7 +131,8 @@ story('an expert says yes with a promise made once, or no; then may be asked aga
   assert.equal(again.root.querySelector('input[name=promise]'), null);
   const invited = (await mails(world)).filter((one) => one.recipient === 'expert-2@exemple.invalid');
   assert.equal(invited.length, 3);
-  assert.match(invited[0]?.body ?? '', /\/expertise[\s\S]*\/en\/expertise/);
+  // The clock stands still, so the three come in any order.
+  assert.ok(invited.some(({ body }) => /\/expertise[\s\S]*\/en\/expertise/.test(body)));
 });
 
 story('one expert is enough to assign an application', async (world) => {
