@@ -8,6 +8,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'db',
     'files',
     'tables',
+    'blocks',
     'pdf',
     'live',
     'context',

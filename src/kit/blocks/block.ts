@@ -1,0 +1,85 @@
+// What a page, a document or a slide shows, described once. A block is plain data in one language, and can be stored.
+import type { PartialDate } from '../dates/partial-date.ts';
+import type { ImageFile } from '../files/stored-image.ts';
+import type { Value } from './value.ts';
+
+/** A figure, a bar, a column, a step or a part of a whole. */
+export interface Item {
+  readonly label: string;
+  readonly value: Value;
+  /** Where a figure starts from: « 4 → 12 ». */
+  readonly from?: Value;
+  /** A few words after the label. */
+  readonly note?: string;
+  readonly isHighlighted?: boolean;
+  /** A part that is still to find. It is drawn as an outline. */
+  readonly isMissing?: boolean;
+  /** The page of this site that lists what it counts. */
+  readonly path?: string;
+}
+
+/** Null is a cell where nothing applies. */
+export type Cell = string | Value | null;
+
+export interface Row {
+  /** The first one heads the row. */
+  readonly cells: readonly Cell[];
+  readonly isTotal?: boolean;
+}
+
+/** An organisation, a person or an action. */
+export interface Profile {
+  readonly name: string;
+  /** Drawn where there is no image. Without either, the profile is a plain card. */
+  readonly initials?: string;
+  /** A stored logo or portrait. */
+  readonly image?: { readonly sha256: string; readonly format: 'png' | 'jpeg' };
+  /** The rank of its colour. */
+  readonly tone?: number;
+  readonly detail?: string;
+  readonly text?: string;
+  readonly facts?: readonly { readonly label: string; readonly value: string | Value }[];
+  readonly path?: string;
+}
+
+/** A line of a timeline. Without both dates, it has no bar. */
+export interface Period {
+  readonly label: string;
+  readonly start: PartialDate | null;
+  readonly end: PartialDate | null;
+  readonly value?: Value;
+  /** The rank of its colour. */
+  readonly tone?: number;
+}
+
+export type BlockContent =
+  | { readonly kind: 'figures'; readonly items: readonly Item[] }
+  /** `columns` are dates, from the earliest. `dots` are a count, then its total. `parts` share one bar. */
+  | {
+      readonly kind: 'chart';
+      readonly shape: 'bars' | 'columns' | 'steps' | 'dots' | 'parts';
+      readonly items: readonly Item[];
+    }
+  | { readonly kind: 'table'; readonly head: readonly string[]; readonly rows: readonly Row[] }
+  | { readonly kind: 'profiles'; readonly items: readonly Profile[]; readonly isRanked?: boolean }
+  | { readonly kind: 'timeline'; readonly items: readonly Period[] }
+  /** A stored JPEG, or an SVG that Totem wrote. `items` stand beside it. */
+  | {
+      readonly kind: 'picture';
+      readonly image: ImageFile | { readonly svg: string };
+      readonly alt: string;
+      readonly credit?: string;
+      readonly items: readonly Item[];
+    };
+
+export type Block = BlockContent & {
+  readonly title: string;
+  /** What its values count, in one line. */
+  readonly caption?: string;
+  /** What changes their meaning. It is always shown with them. */
+  readonly caveat?: string;
+  /** Their definition, perimeter, source and date, out of the reader's way. */
+  readonly note?: string;
+};
+
+export type BlockOf<Kind extends Block['kind']> = Extract<Block, { kind: Kind }>;
