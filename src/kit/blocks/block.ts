@@ -18,7 +18,7 @@ export interface Item {
   readonly path?: string;
 }
 
-/** Null is a cell where nothing applies. */
+/** Null is a cell where nothing applies. An amount is printed in full, so that a column adds up. */
 export type Cell = string | Value | null;
 
 export interface Row {

@@ -1,0 +1,65 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { valueText } from '#kit/blocks/value.ts';
+import { inThousands, sampleAction, sampleLine, samplePlan } from '../../../../test/harness/sample-plan.ts';
+import { planBlock } from './blocks.component.ts';
+import { publicPlan } from './public.rules.ts';
+import { planSums } from './sums.rules.ts';
+
+const plain = (text) => text.replace(/\s/g, ' ');
+
+function budgetRows(plan) {
+  const { rows } = planBlock('shortBudget', plan, 'fr');
+  const text = (cell) => (cell === null ? '–' : typeof cell === 'string' ? cell : valueText(cell, 'fr'));
+  return rows.map(({ cells }) => plain(cells.map(text).join(' | ')));
+}
+
+test('the budget balances each year, and keeps contributions in kind apart', () => {
+  assert.deepEqual(budgetRows(samplePlan), [
+    '5 actions | 530 k€ | 960 k€ | 910 k€ | 2,4 M€',
+    'Équipe d’animation | 300 k€ | 300 k€ | 300 k€ | 900 k€',
+    'Dépenses | 830 k€ | 1,26 M€ | 1,21 M€ | 3,3 M€',
+    'La Métropole (à voter) | 300 k€ | 300 k€ | 300 k€ | 900 k€',
+    'Entreprises partenaires (promis) | 170 k€ | 380 k€ | 250 k€ | 800 k€',
+    'La Région (voté) | 200 k€ | 250 k€ | 250 k€ | 700 k€',
+    'L’État (demandé) | 100 k€ | 200 k€ | 200 k€ | 500 k€',
+    'Cotisations (prévu) | 60 k€ | 130 k€ | 90 k€ | 280 k€',
+    'Financements | 830 k€ | 1,26 M€ | 1,09 M€ | 3,18 M€',
+    'Reste à trouver | – | – | 120 k€ | 120 k€',
+  ]);
+  const { title, caveat } = planBlock('budget', samplePlan, 'fr');
+  assert.equal(plain(title), '45 % du budget est promis ou voté');
+  assert.match(plain(caveat), /Prêter la Halle des Cimes \(La Métropole, 540 k€, à voter\)/);
+  assert.equal(planSums(samplePlan).othersPerEuro?.toFixed(2), '2.53');
+});
+
+test('a pledge without a figure is not zero, and leaves no ratio', () => {
+  const plan = { ...samplePlan, funding: [...samplePlan.funding, sampleLine('La Ville')] };
+  assert.deepEqual(budgetRows(plan).slice(-3), [
+    'La Ville (prévu) | – | – | – | non connu',
+    'Financements | au moins 830 k€ | au moins 1,26 M€ | au moins 1,09 M€ | au moins 3,18 M€',
+    'Reste à trouver | – | – | au plus 120 k€ | au plus 120 k€',
+  ]);
+  assert.partialDeepStrictEqual(planSums(plan), {
+    securedShare: null,
+    councilShare: null,
+    othersPerEuro: null,
+  });
+});
+
+test('an amount without years is not spread over them, and a surplus is shown', () => {
+  const actions = [sampleAction('Une action', { cost: inThousands(100, 100) })];
+  const funding = [sampleLine('La Ville', { amount: { totalCents: 25_000_000, byYear: {} } })];
+  assert.deepEqual(budgetRows({ ...samplePlan, years: [2027, 2028], actions, funding }).slice(2), [
+    'La Ville (prévu) | – | – | 250 k€ | 250 k€',
+    'Financements | non connu | non connu | – | 250 k€',
+    'Reste à trouver | au plus 100 k€ | au plus 100 k€ | – | –',
+    'Excédent | – | – | – | 50 k€',
+  ]);
+});
+
+test('the public plan has the same sums, and names no funder who has not promised', () => {
+  const shown = publicPlan(samplePlan);
+  assert.deepEqual(planSums(shown), planSums(samplePlan));
+  assert.doesNotMatch(JSON.stringify(shown.funding), /État|Métropole|Halle/);
+});

@@ -1,0 +1,9 @@
+import type { Plan } from '../../model/plan.rules.ts';
+
+/** The plan with the same sums, but with a blank name and wording for each funder that may not be named. */
+export function publicPlan(plan: Plan): Plan {
+  const funding = plan.funding.map((line, rank) =>
+    line.isNamedInPublic ? line : { ...line, id: `line-${rank}`, funder: '', wording: '', stateDay: null },
+  );
+  return { ...plan, funding };
+}
