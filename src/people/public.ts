@@ -42,7 +42,6 @@ export {
 } from './functions/queries.ts';
 export type { HandoverSource } from './handover/queries.ts';
 export {
-  letterheadAt,
   letterheadOf,
   organisationNameAt,
   programmeIssuerId,

@@ -5,7 +5,7 @@ import { formatDay, formatInstant } from '#kit/dates/instant.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { issuedDownload } from '#people/documents/actions.ts';
-import { letterheadAt } from '#people/public.ts';
+import { letterheadOf } from '#people/public.ts';
 import { draftBlocks } from '../agenda/papers.component.tsx';
 import { draftOf } from '../agenda/request.page.ts';
 import { citation } from '../core/wording.rules.ts';
@@ -24,7 +24,7 @@ export const sentConvocation: IssuedKind = {
   describe: async (ctx, { record, lang }) => {
     const convocation = await findConvocation(ctx, record);
     if (!convocation) return null;
-    const head = await letterheadAt(ctx, convocation.organisationId, convocation.sentAt);
+    const head = await letterheadOf(ctx, convocation.organisationId, convocation.sentAt);
     const isBefore09 = await issuedBefore09(ctx, convocation.sentAt);
     const president = isBefore09 ? null : await conveningPresident(ctx, record);
     const document = convocationLetter(convocation, lang, { isBefore09, signer: president?.name ?? '' });

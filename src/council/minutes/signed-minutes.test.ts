@@ -6,10 +6,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import type { Lang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
-import { renderPdf } from '#kit/pdf/pdf.ts';
 import { renderRtf } from '#kit/pdf/rtf.ts';
-import { canCheck } from '../../../test/current-test.ts';
-import { withoutDejaVu } from '../../../test/harness/host-fonts.ts';
 import { at, itemOf, recordOf, seatId } from '../../../test/harness/sitting-record.ts';
 import { adoptionLine } from './adoption-text.component.ts';
 import { minutesDocument } from './download.page.ts';
@@ -54,24 +51,17 @@ const found: MinutesFound = {
   publishedAt: at(900),
 };
 
-test('minutes signed under the first layout keep their bytes', async () => {
-  const pdfs: string[] = [];
+test('minutes signed under the first layout keep their text', () => {
   const rtfs: string[] = [];
   for (const lang of ['fr', 'en'] as const) {
     const footer = recordWords.adoptedFooter[lang](1);
     const document = minutesDocument(lang, stored[lang], found, footer, at(900), 'a'.repeat(64), true);
-    pdfs.push(sha256(await renderPdf({ ...document, issuedBefore09: true }, letterhead)));
     rtfs.push(sha256(renderRtf(document, letterhead)));
   }
   assert.deepEqual(rtfs, [
     'c2cbc38bc2a37c41ebae0c71917b904012f81378280e6a18a35a11ddeed2c76a',
     'c337cfecf29fa49c9e46a6b699d22e74d212902162ddf1d6e00f61315d5ba0ff',
   ]);
-  if (canCheck(withoutDejaVu))
-    assert.deepEqual(pdfs, [
-      '8aac52c36d3ed715b0471513fd2ac147a4cdb9bd9f80e0db457c9e5649ada9cc',
-      '68d790fdec68c5935a0184dee9bd675ce2044b0ed543b16c7358f08beba8662c',
-    ]);
 });
 
 test('later minutes do not repeat a date that the adopting sitting’s title gives', () => {

@@ -38,7 +38,7 @@ export async function suggestedDepartment(
     .executeTakeFirst();
   if (last?.receipt) return last.receipt.slice(0, 3);
   const letterhead = await letterheadOf(ctx, assembly.organisationId);
-  return letterhead === 'legacy' ? '' : departmentOfAddress(letterhead.address);
+  return departmentOfAddress(letterhead.address);
 }
 
 /** What the message of a deliberation says, with the clerk's changes. */

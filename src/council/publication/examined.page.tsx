@@ -79,7 +79,7 @@ export const examinedDeliberations: IssuedKind = {
     const list = examinedList(sitting);
     if (!list) return null;
     const head = await letterheadOf(ctx, sitting.assembly.organisationId, closedOf(sitting));
-    const numbers = head === 'legacy' ? null : await readNumbers(ctx.db, sitting.id);
+    const numbers = await readNumbers(ctx.db, sitting.id);
     return { document: examinedDocument(sitting, list, lang, numbers), head };
   },
 };

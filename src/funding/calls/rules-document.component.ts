@@ -6,7 +6,7 @@ import { ranReleaseAt } from '#kit/context/releases.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
-import { letterheadAt } from '#people/public.ts';
+import { letterheadOf } from '#people/public.ts';
 import { findCall } from '../ledger/envelopes.queries.ts';
 import { type Call, callAt } from '../model/call.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
@@ -56,7 +56,7 @@ async function rulesSource(ctx: Ctx, call: Call, lang: Lang): Promise<DocumentSo
     footer: call.title[lang],
   };
   const manager = managerOn(envelope, civilDay(publishedAt)) ?? envelope.managements[0];
-  return { document, head: await letterheadAt(ctx, manager?.organisationId ?? null, publishedAt) };
+  return { document, head: await letterheadOf(ctx, manager?.organisationId ?? null, publishedAt) };
 }
 
 function rulesBlocks(call: Call, lang: Lang): PdfBlock[] {

@@ -1,7 +1,7 @@
 // How a feature declares a kind of issued document: see README.md.
 import type { Lang } from '../base/i18n.ts';
 import type { Dossier } from '../pdf/dossier.ts';
-import type { PageHead, PdfDocument } from '../pdf/pdf-document.ts';
+import type { Letterhead, PdfDocument } from '../pdf/pdf-document.ts';
 
 export type IssuedFormat = 'pdf' | 'docx' | 'rtf';
 
@@ -13,7 +13,7 @@ export interface IssuedRef {
 
 export interface DocumentSource {
   readonly document: PdfDocument | Dossier;
-  readonly head: PageHead;
+  readonly head: Letterhead;
   /** The ids of those whose names it prints, and whom an erasure could reach. Not those who are erased already. */
   readonly nameIds?: readonly string[];
   /** When a name that it printed at its issue was last erased. Its file then says that it is a replacement, even if none was stored. */

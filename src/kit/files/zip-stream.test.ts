@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { unzipSync } from 'fflate';
+import { sampleLetterhead } from '../../../test/harness/letterhead.ts';
 import { xlsxOfSheets, xlsxStream } from '../formats/xlsx.ts';
 import { renderDocx } from '../pdf/docx.ts';
 import { type ZipEntry, zipStream } from './zip-stream.ts';
@@ -48,7 +49,7 @@ async function archives(t: TestContext): Promise<Record<string, Buffer>> {
     'archive.zip': await bytesOf(zipStream(entries())),
     'stream.xlsx': await bytesOf(xlsxStream('A', columns, rows)),
     'sheets.xlsx': await bytesOf(await xlsxOfSheets([{ name: 'A', columns, rows }])),
-    'letter.docx': await bytesOf(await renderDocx({ ...document, at: new Date(0) }, 'legacy')),
+    'letter.docx': await bytesOf(await renderDocx({ ...document, at: new Date(0) }, sampleLetterhead)),
   };
   // As on Node before 20.12.
   const original = CompressionStream;

@@ -1,5 +1,4 @@
 // What `brochure.typ` and `dossier.typ` share. It receives data only (sys.inputs.document, JSON), and never evaluates a text.
-// A dossier filed before release 0.9 is rendered after the upgrade, and must keep its bytes: see `dossier.test.ts`.
 #let data = json(bytes(sys.inputs.document))
 #let at = data.at
 

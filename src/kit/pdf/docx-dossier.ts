@@ -31,17 +31,22 @@ import type { Letterhead } from './pdf-document.ts';
 import { settable } from './pdf-text.ts';
 import { laidOut } from './rich-text-blocks.ts';
 
-export function packDossier(dossier: Dossier, letterhead: Letterhead | null): Promise<Uint8Array> {
+export function packDossier(dossier: Dossier, letterhead: Letterhead): Promise<Uint8Array> {
   const first = firstPageBlocks(dossier);
   const all = [...dossier.opening, ...dossier.blocks];
-  const isMarked = !dossier.issuedBefore09;
-  const body = laidOut(all, dossier.issuedBefore09).flatMap((block, rank) =>
-    isMarked ? markedBlocks(block, markAt(all, rank)) : docxBlocks(block),
-  );
+  const body = laidOut(all).flatMap((block, rank) => markedBlocks(block, markAt(all, rank)));
   const [blocks, contentsAfter] = [[...first, ...body], first.length];
   const subtitle = `${dossier.subtitle}\n${dossier.coverText}`;
   return packDocx(
-    { ...dossier, subtitle, blocks, contentsAfter, font: 'Calibri', files: pictureFiles(dossier), isMarked },
+    {
+      ...dossier,
+      subtitle,
+      blocks,
+      contentsAfter,
+      font: 'Calibri',
+      files: pictureFiles(dossier),
+      isMarked: true,
+    },
     letterhead,
   );
 }

@@ -14,8 +14,6 @@ import {
   Packer,
   PageNumber,
   Paragraph,
-  SimpleField,
-  Tab,
   Table,
   TableBorders,
   TableCell,
@@ -76,7 +74,7 @@ function wordColours({ colour }: DocxDocument): DocumentColours {
   return { deep: bare(deep), bar: bare(bar), wash: bare(wash), accent: bare(accent) };
 }
 
-export async function packDocx(document: DocxDocument, letterhead: Letterhead | null): Promise<Uint8Array> {
+export async function packDocx(document: DocxDocument, letterhead: Letterhead): Promise<Uint8Array> {
   const numberings: Numberings = [];
   const colours = wordColours(document);
   const { blocks, contentsAfter = 0 } = document;
@@ -93,13 +91,13 @@ export async function packDocx(document: DocxDocument, letterhead: Letterhead | 
   });
   const children = [...front, ...body.toSpliced(contentsAfter, 0, contents).flat()];
   const running = [
-    ...runs(letterhead?.name ?? '', small),
+    ...runs(letterhead.name, small),
     ...(document.status ? runs(` – ${document.status}`, { ...small, ...stamp }) : []),
   ];
-  const footer = (): Footer => footerOf([document.footer, letterhead?.footer ?? '']);
+  const footer = (): Footer => footerOf([document.footer, letterhead.footer]);
   const file = new Document({
     title: clean(document.title),
-    creator: clean(letterhead?.name ?? ''),
+    creator: clean(letterhead.name),
     styles: stylesIn(
       document.lang === 'fr' ? 'fr-FR' : 'en-GB',
       document.cover ? colours.deep : '12232B',
@@ -110,7 +108,7 @@ export async function packDocx(document: DocxDocument, letterhead: Letterhead | 
       {
         properties: { titlePage: true, page: { margin: { left: margin, right: margin } } },
         headers: {
-          first: new Header({ children: letterhead ? letterheadParts(letterhead) : [] }),
+          first: new Header({ children: letterheadParts(letterhead) }),
           default: new Header({ children: [new Paragraph({ children: running })] }),
         },
         footers: { first: footer(), default: footer() },
@@ -180,17 +178,13 @@ function chapterHeading(
 
 /** Each line links to its heading. It has no page number, which Word would leave blank until the reader updates it. */
 function contentsParts(
-  { contents, cover = false, blocks, issuedBefore09, contentsAfter }: DocxDocument,
+  { contents, cover = false, blocks, contentsAfter }: DocxDocument,
   { deep }: DocumentColours,
 ): Paragraph[] {
   if (contents === undefined) return [];
   const line = (text: string, rank: number): Paragraph => {
     const link = new InternalHyperlink({ anchor: `chapter${rank}`, children: runs(text) });
-    if (!issuedBefore09) return new Paragraph({ children: [link] });
-    return new Paragraph({
-      tabStops: [{ type: 'right', position: textWidth, leader: 'dot' }],
-      children: [link, new TextRun({ children: [new Tab()] }), new SimpleField(`PAGEREF chapter${rank} \\h`)],
-    });
+    return new Paragraph({ children: [link] });
   };
   return [
     paragraph(

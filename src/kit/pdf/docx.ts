@@ -2,7 +2,7 @@ import { makeRoomFor } from '../base/job-process.ts';
 import { type Brochure, type ImageBlock, isBrochure, plainBlocks } from './brochure.ts';
 import { type Dossier, isDossier, pictureFiles } from './dossier.ts';
 import { pictureMegabytes } from './large-documents.ts';
-import type { PageHead, PdfBlock, PdfDocument } from './pdf-document.ts';
+import type { Letterhead, PdfBlock, PdfDocument } from './pdf-document.ts';
 
 /** About what a long dossier takes: for the library's objects, and for each megabyte of its pictures. */
 const [libraryMegabytes, copiesOfPictures] = [120, 5];
@@ -10,9 +10,8 @@ const [libraryMegabytes, copiesOfPictures] = [120, 5];
 /** The same document as `renderPdf` draws, as a file for Word or LibreOffice. The library is large, so it loads on first use. */
 export async function renderDocx(
   document: PdfDocument | Brochure | Dossier,
-  head: PageHead,
+  letterhead: Letterhead,
 ): Promise<Uint8Array> {
-  const letterhead = head === 'legacy' ? null : head;
   if (isDossier(document)) {
     const megabytes = pictureMegabytes(pictureFiles(document));
     if (megabytes > 0) await makeRoomFor(libraryMegabytes + copiesOfPictures * megabytes);

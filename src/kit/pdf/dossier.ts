@@ -134,8 +134,6 @@ export interface Dossier extends Omit<PdfDocument, 'blocks'> {
   readonly coverPicture: Picture | null;
   /** 2 lists the second level of headings in a PDF's contents too. */
   readonly contentsDepth?: 1 | 2;
-  /** Filed under release 0.9 or earlier. A lost file is restored only if it is rendered with the same bytes. */
-  readonly issuedBefore010?: boolean;
   readonly firstPage?: FirstPage;
   /** Comes before the contents in a PDF. */
   readonly opening: readonly PdfBlock[];

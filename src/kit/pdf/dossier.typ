@@ -1,15 +1,12 @@
 // The layout of a dossier (`dossier.ts`). It follows `brochure-parts.typ`.
 #show heading.where(level: 1): set text(size: 21pt)
-#let is-strong = data.hasStrongSubheadings
-#show heading.where(level: 2): set text(size: if is-strong { 14.5pt } else { 13.5pt })
+#show heading.where(level: 2): set text(size: 14.5pt)
 #show heading.where(level: 2): it => block(
   sticky: true, width: 100%, above: 0.9cm, below: 0.5cm, stroke: (left: 3pt + own), inset: (left: 0.35cm, y: 3pt), it,
 )
-#show heading.where(level: 3): set text(..if is-strong { (size: 13.5pt, fill: deep) } else { (size: 12.5pt, fill: ink) })
+#show heading.where(level: 3): set text(size: 13.5pt, fill: deep)
 #show heading.where(level: 3): set block(above: 0.7cm, below: 0.35cm)
-#show heading.where(level: 4): set text(
-  ..if is-strong { (size: 12.5pt, weight: "bold", fill: deep) } else { (size: 11pt, weight: "semibold", fill: soft) },
-)
+#show heading.where(level: 4): set text(size: 12.5pt, weight: "bold", fill: deep)
 #show heading.where(level: 4): set block(above: 0.55cm, below: 0.3cm)
 
 // With `sticky`, the last one stays on the page where the next block starts.
@@ -49,7 +46,7 @@
   set par(leading: 0.5em)
   // One cell that cannot be split keeps its whole row on one page.
   let long-rows = (:)
-  for each in it.cells.filter(each => each.isLong and data.splitsRows) {
+  for each in it.cells.filter(each => each.isLong) {
     for y in range(each.y, each.y + each.rowspan) { long-rows.insert(str(y), true) }
   }
   let cell(each) = table.cell(
@@ -65,7 +62,7 @@
   let is-long(cells) = cells.any(each => each.isLong)
   // PDF/UA allows no link in a repeated header.
   let has-link = header.any(each => each.runs.any(run => run.link != none))
-  let is-tall = if data.keepsTogether { header.any(each => each.hasManyLines) } else { is-long(header) }
+  let is-tall = header.any(each => each.hasManyLines)
   let repeats = it.headerRows < 4 and not is-tall and not has-link
   let breakable = it.cells.last().y > 6 or is-long(it.cells)
   // A sticky table would never be split. One that may be keeps room for its caption in an empty footer.
@@ -119,7 +116,7 @@
 
 #let draw(it) = {
   if "firstPage" in data and it.kind == "heading" and it.level == 1 { place.flush() }
-  let sticky = data.keepsTogether and "sticky" in it
+  let sticky = "sticky" in it
   if sticky and it.kind == "runs" { block(sticky: true, draw-text(it)) } else { draw-text(it) }
   if it.kind in ("paragraph", "note") { paragraphs(it.text, sticky: sticky) }
   if it.kind == "muted" { set text(size: 9.5pt, fill: soft); paragraphs(it.text) }
@@ -216,5 +213,4 @@
 #for it in data.opening { set text(lang: it.at("lang", default: data.lang)); draw(it) }
 #contents()
 #if "firstPage" not in data or data.firstPage.blocks.len() == 0 { pagebreak(weak: true) }
-#let blocks = if data.keepsTogether { with-captions(data.blocks) } else { data.blocks }
-#for it in blocks { set text(lang: it.at("lang", default: data.lang)); draw(it) }
+#for it in with-captions(data.blocks) { set text(lang: it.at("lang", default: data.lang)); draw(it) }

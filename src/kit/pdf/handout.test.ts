@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { withoutNotoCjk } from '../../../test/harness/host-fonts.ts';
+import { sampleLetterhead } from '../../../test/harness/letterhead.ts';
 import { canReadPdf, pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
 import { renderHandout, withWordsLeftOut } from './handout.ts';
 import { handoutText } from './handout-text.ts';
@@ -19,7 +20,7 @@ test('emoji are left out, and styled letters are plain', () => {
 test('letters that no font has are left out and reported', async () => {
   const rare = { text: 'Sold by \u{30000}\u{30001} abroad' };
   assert.deepEqual(await withWordsLeftOut([{ text: '🚀 Sensors' }, rare]), [rare]);
-  const pdf = await renderHandout(titled(rare.text), 'legacy');
+  const pdf = await renderHandout(titled(rare.text), sampleLetterhead);
   if (canReadPdf()) assert.match(pdfText(pdf), /Sold by (…|\.\.\.) abroad/);
 });
 
@@ -27,6 +28,6 @@ const skip = withoutNotoCjk || withoutPdftotext;
 
 test('a handout takes the host’s fonts, and an act does not', { skip }, async () => {
   const document = titled('青葉 한빛');
-  assert.match(pdfText(await renderHandout(document, 'legacy')), /青葉 ?한빛/);
-  assert.match(pdfText(await renderPdf(document, 'legacy')), /U\+9752/);
+  assert.match(pdfText(await renderHandout(document, sampleLetterhead)), /青葉 ?한빛/);
+  assert.doesNotMatch(pdfText(await renderPdf(document, sampleLetterhead)), /青葉/);
 });

@@ -4,16 +4,18 @@ import { createCache } from '../cache/cache.ts';
 import { handoutText, hasOtherScript, preferredFonts } from './handout-text.ts';
 import type { Leaflet } from './leaflet.ts';
 import { type Lettering, printPdf } from './pdf.ts';
-import type { PageHead, PdfDocument } from './pdf-document.ts';
+import type { Letterhead, PdfDocument } from './pdf-document.ts';
 
 const lettering: Lettering = {
   settle: handoutText,
   hostFonts: (text) => (hasOtherScript(text) ? preferredFonts(text) : undefined),
 };
 
-export async function renderHandout(document: PdfDocument | Leaflet, head: PageHead): Promise<Uint8Array> {
+export async function renderHandout(document: PdfDocument | Leaflet, head: Letterhead): Promise<Uint8Array> {
   return (await printPdf(document, head, lettering)).bytes;
 }
+
+const blankHead: Letterhead = { logo: null, above: '', name: '', address: '', contact: '', footer: '' };
 
 const trials = createCache<readonly string[]>(500_000, (texts) => 100 + texts.join('').length);
 
@@ -32,7 +34,7 @@ export async function drawableTexts(texts: readonly string[]): Promise<readonly 
       footer: '',
       at: new Date(0),
     };
-    return plain.map((await printPdf(trial, 'legacy', lettering)).settle);
+    return plain.map((await printPdf(trial, blankHead, lettering)).settle);
   });
 }
 

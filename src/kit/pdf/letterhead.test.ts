@@ -1,15 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inflateRawSync } from 'node:zlib';
-import { canCheck } from '../../../test/current-test.ts';
-import { withoutDejaVu } from '../../../test/harness/host-fonts.ts';
 import { sampleLetterhead } from '../../../test/harness/letterhead.ts';
 import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
 import { sha256 } from '../base/ids.ts';
 import { renderDocx } from './docx.ts';
 import { renderPdf } from './pdf.ts';
 
-const legacy = {
+const receipt = {
   standard: 'a-2a',
   lang: 'fr',
   title: 'Récépissé',
@@ -29,13 +27,13 @@ const legacy = {
 } as const;
 
 const letter = {
-  ...legacy,
+  ...receipt,
   blocks: [
     {
       kind: 'markdown',
       text: '# Objet\n\nUne **aide** <b>\u0000\u001b\n\n3. trois\n   - *dont* un\n4. quatre',
     },
-    ...legacy.blocks.slice(2),
+    ...receipt.blocks.slice(2),
     {
       kind: 'signatures',
       text: 'Fait à Valfictif',
@@ -44,29 +42,15 @@ const letter = {
   ],
 } as const;
 
-test('a document issued before letterheads keeps the bytes that the released layout gave it', {
-  skip: withoutDejaVu,
-}, async () => {
-  assert.equal(
-    sha256(await renderPdf(legacy, 'legacy')),
-    '61e45633d27298d6b3dfd977fd3516c12263ef8b36a4528f91013f537287f832',
-  );
-});
-
 // CI also runs this without any font. A checksum is set in DejaVu Sans Mono, which many hosts have.
 test('a new document has the same bytes whatever fonts the host has', {
   skip: process.platform !== 'linux' && 'the compiler finds the host’s fonts on other systems',
 }, async () => {
   const head = { ...sampleLetterhead, logo: null };
   assert.equal(
-    sha256(await renderPdf(legacy, head)),
+    sha256(await renderPdf(receipt, head)),
     '680b63881f473981a4ac264329850596ba2aa2126a42b9dc95a3679a209464df',
   );
-  if (canCheck(withoutDejaVu))
-    assert.notEqual(
-      sha256(await renderPdf({ ...legacy, issuedBefore09: true }, head)),
-      '680b63881f473981a4ac264329850596ba2aa2126a42b9dc95a3679a209464df',
-    );
 });
 
 test('a PDF has its issuer’s letterhead, its Markdown and its signers', {

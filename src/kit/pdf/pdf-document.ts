@@ -105,8 +105,6 @@ export interface PdfDocument {
   readonly footer: string;
   /** The date of the document; nothing else in it depends on when it is drawn. */
   readonly at: Date;
-  /** Set when an issued document is rendered, from `issuedBefore09`. A change of layout must leave such a document as it is. */
-  readonly issuedBefore09?: boolean;
 }
 
 /** A one-page document inside a booklet. Its title is a heading of level 1, and its footer ends its text. */
@@ -125,9 +123,6 @@ export interface Letterhead {
   readonly contact: string;
   readonly footer: string;
 }
-
-/** `legacy` is the layout of documents issued before letterheads existed, which must keep their bytes. */
-export type PageHead = Letterhead | 'legacy';
 
 /** The printed size of a logo, in points. */
 export function logoSize(png: Buffer): { readonly width: number; readonly height: number } {

@@ -24,34 +24,21 @@
 #set text(lang: data.lang, font: ("Libertinus Serif", ..data.at("hostFonts", default: ()), "DejaVu Sans Mono"), fallback: "hostFonts" in data, size: 10.5pt, fill: ink)
 #set par(leading: 0.72em, spacing: 1.05em, justify: false)
 
-#let letterhead = data.at("letterhead", default: none)
-// Only for documents issued before letterheads existed: they are drawn again with the same bytes.
-#let mark = box(width: 14pt, height: 14pt, {
-  place(polygon(fill: signal, (7.9pt, 0.4pt), (11.8pt, 4.8pt), (2.2pt, 4.8pt), (5pt, 2.4pt), (6.1pt, 3.2pt)))
-  place(dx: 1.3pt, dy: 5.5pt, rect(width: 11.4pt, height: 3.5pt, fill: stratum))
-  place(dx: 2.6pt, dy: 9.6pt, rect(width: 8.8pt, height: 4pt, fill: stratum))
-})
-#let brand = [#mark#h(6pt)#box(baseline: -2.5pt, text(size: 9pt, weight: "bold", tracking: 2.4pt, "TOTEM"))]
+#let letterhead = data.letterhead
 
 #set page(
   paper: "a4",
-  margin: (top: if letterhead == none { 3cm } else { 2.3cm }, bottom: if letterhead == none or letterhead.footer == "" { 2.6cm } else { 3.2cm }, x: if long-sheets { 1.6cm } else { 2.4cm }),
+  margin: (top: 2.3cm, bottom: if letterhead.footer == "" { 2.6cm } else { 3.2cm }, x: if long-sheets { 1.6cm } else { 2.4cm }),
   header-ascent: 32%,
-  header: context if letterhead == none or here().page() > 1 {
-    let running = if here().page() > 1 {
-      // One line, cut where the page ends: a title has no length limit here.
-      align(right, box(height: 1em, clip: true, text(size: 8.5pt, fill: soft, data.running)))
-    }
-    if letterhead == none {
-      grid(columns: (auto, 1fr), column-gutter: 1cm, align: horizon, brand, running)
+  header: context if here().page() > 1 {
+    // One line, cut where the page ends: a title has no length limit here.
+    let running = align(right, box(height: 1em, clip: true, text(size: 8.5pt, fill: soft, data.running)))
+    let name = box(height: 1em, clip: true, text(size: 8.5pt, weight: "bold", letterhead.name))
+    if status == none {
+      grid(columns: (1fr, 1fr), column-gutter: 1cm, align: horizon, name, running)
     } else {
-      let name = box(height: 1em, clip: true, text(size: 8.5pt, weight: "bold", letterhead.name))
-      if status == none {
-        grid(columns: (1fr, 1fr), column-gutter: 1cm, align: horizon, name, running)
-      } else {
-        let stamp = box(height: 1em, text(size: 8.5pt, weight: "bold", tracking: 1pt, fill: alert, upper(status)))
-        grid(columns: (1fr, auto, 1fr), column-gutter: 0.6cm, align: horizon, name, stamp, running)
-      }
+      let stamp = box(height: 1em, text(size: 8.5pt, weight: "bold", tracking: 1pt, fill: alert, upper(status)))
+      grid(columns: (1fr, auto, 1fr), column-gutter: 0.6cm, align: horizon, name, stamp, running)
     }
     v(-4pt)
     line(length: 100%, stroke: 0.6pt + line-colour)
@@ -60,7 +47,7 @@
     set text(size: 8.5pt, fill: soft)
     grid(
       columns: (1fr, auto), column-gutter: 1cm,
-      if letterhead == none { data.footer } else { (data.footer, letterhead.footer).filter(it => it != "").join("\n") },
+      (data.footer, letterhead.footer).filter(it => it != "").join("\n"),
       counter(page).display("1 / 1", both: true),
     )
   },
@@ -256,7 +243,7 @@
   title(data.title)
   subtitle-of(data)
 }
-#if letterhead != none and letterhead.name != "" {
+#if letterhead.name != "" {
   let logo = letterhead.logo
   let cells = (
     {

@@ -86,13 +86,8 @@ test('whatever people write is drawn as it stands, in every kind of block', asyn
         text.slice(0, 40),
       );
   const title = '#panic("x") $a$ \\u{41} «\u202f12\u00a0€\u202f» 🚀';
-  const printed = async (issuedBefore09: boolean): Promise<string> =>
-    Buffer.from(await renderPdf({ ...documentOf('a'), title, issuedBefore09 }, sampleLetterhead)).toString();
-  assert.match(
-    await printed(false),
-    /#panic\((?:"|&quot;)x(?:"|&quot;)\) \$a\$ \\u\{41\} «\u202f12\u00a0€\u202f»</,
-  );
-  assert.match(await printed(true), /» \[U\+1F680\]/);
+  const printed = Buffer.from(await renderPdf({ ...documentOf('a'), title }, sampleLetterhead)).toString();
+  assert.match(printed, /#panic\((?:"|&quot;)x(?:"|&quot;)\) \$a\$ \\u\{41\} «\u202f12\u00a0€\u202f»</);
 });
 
 test('a text on which the compiler falls costs its process, not ours, and the document is made all the same', async () => {

@@ -13,14 +13,13 @@ import {
   columnWeight,
   type Letterhead,
   logoSize,
-  type PageHead,
   type PdfBlock,
   type PdfDocument,
   type PdfFact,
   type PdfSheet,
 } from './pdf-document.ts';
 import { PressFell, press } from './pdf-press.ts';
-import { breakable, type Care, settable } from './pdf-text.ts';
+import { breakable, type Care, type settable } from './pdf-text.ts';
 import { printedText } from './printed-text.ts';
 import { laidOut } from './rich-text-blocks.ts';
 
@@ -30,7 +29,7 @@ import { laidOut } from './rich-text-blocks.ts';
  */
 export function pageData(
   document: PdfDocument | Leaflet | Dossier,
-  head: PageHead,
+  head: Letterhead,
   settle: (text: string) => string,
 ): object {
   const { at } = document;
@@ -45,7 +44,7 @@ export function pageData(
     running: title.replaceAll('\n', ' ').slice(0, 300).toWellFormed(),
     subtitle: document.subtitle === undefined ? null : set(document.subtitle),
     subtitleLang: document.subtitleLang,
-    letterhead: head === 'legacy' ? undefined : letterheadData(head, set),
+    letterhead: letterheadData(head, set),
     cover: document.cover,
     isShort: isBrochure(document) ? document.isShort : undefined,
     coverPicture: coverPicture && pictureData(coverPicture, set),
@@ -60,10 +59,7 @@ export function pageData(
     longSheets: document.longSheets,
     meta: factsData(document.meta, set),
     contents: document.contents === undefined ? null : set(document.contents),
-    blocks: blocksData(
-      isDossier(document) ? laidOut(document.blocks, document.issuedBefore09) : document.blocks,
-      set,
-    ),
+    blocks: blocksData(isDossier(document) ? laidOut(document.blocks) : document.blocks, set),
     ...(isDossier(document) && dossierData(document, set)),
     slides: slides?.map((slide) => slideData(slide, set)),
     sheets: document.sheets?.map((sheet) => sheetData(sheet, set)),
@@ -82,24 +78,11 @@ export function pageData(
 type SetText = (text: string, limit?: number) => string;
 
 function dossierData(
-  {
-    lang,
-    coverText,
-    contentsDepth,
-    firstPage,
-    opening,
-    meta,
-    issuedBefore09,
-    issuedBefore010,
-    appendices,
-  }: Dossier,
+  { lang, coverText, contentsDepth, firstPage, opening, meta, appendices }: Dossier,
   set: SetText,
 ): object {
   const colon = lang === 'fr' ? '\u00a0: ' : ': ';
   return {
-    splitsRows: !issuedBefore09,
-    keepsTogether: !issuedBefore09,
-    hasStrongSubheadings: !issuedBefore09 && !issuedBefore010,
     coverText: set(coverText),
     contentsDepth,
     firstPage: firstPage && {
@@ -298,15 +281,14 @@ function tableOf(table: Extract<PdfBlock, { kind: 'table' }>, set: SetText): obj
 /**
  * A document as an accessible PDF (tagged, titled, in its language) in the standard it asks for, A4. Every text is data:
  * none of it is read as markup. In a text, a line feed breaks the line and two begin a paragraph. Same document, same bytes.
- * A sign that no font here can draw is left out, or shown as its code in a document issued before 0.9. Heading levels that skip one are drawn one below
+ * A sign that no font here can draw is left out. Heading levels that skip one are drawn one below
  * the last, since the standard refuses the jump.
  * Rejects on an empty title or a table without a head: those are defects of the caller.
  */
 export async function renderPdf(
   document: PdfDocument | Brochure | Dossier,
-  head: PageHead,
+  head: Letterhead,
 ): Promise<Uint8Array> {
-  if (isEarlier(document, head)) return (await printPdf(document, head, { settle: settable })).bytes;
   const { bytes, unshown } = await printPdf(document, head, { settle: printedText });
   if (isBrochure(document) || ![...unshown].some((sign) => /\p{L}/u.test(sign))) return bytes;
   const note = { kind: 'note', text: wordsLeftOut[document.lang] } as const;
@@ -329,7 +311,7 @@ export interface Lettering {
 /** Also answers what was done to each text. */
 export async function printPdf(
   document: PdfDocument | Leaflet | Dossier,
-  head: PageHead,
+  head: Letterhead,
   lettering: Lettering,
 ): Promise<{
   readonly bytes: Uint8Array;
@@ -357,7 +339,7 @@ export async function printPdf(
         uploads: isDossier(document) ? appendedFiles(document.appendices) : undefined,
         standard: document.standard,
         at,
-        usesHostFonts: !!hostFonts || isEarlier(document, head),
+        usesHostFonts: !!hostFonts,
       });
       if (printed.ok) return { bytes: printed.bytes, settle, unshown };
       // The compiler names the signs that none of its fonts can draw; each round must name new ones.
@@ -373,11 +355,6 @@ export async function printPdf(
       if (failures > 1) care = 'utmost';
     }
   }
-}
-
-/** Issued before 0.9, when the compiler preferred the host's copies of Totem's fonts. With them, it has the bytes that were given out. */
-function isEarlier(document: PdfDocument | Leaflet | Dossier, head: PageHead): boolean {
-  return head === 'legacy' || ('issuedBefore09' in document && document.issuedBefore09 === true);
 }
 
 /**

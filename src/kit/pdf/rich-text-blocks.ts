@@ -115,7 +115,6 @@ function withShortHeader(block: DossierBlock): DossierBlock {
 }
 
 /** A dossier's blocks as they are laid out. */
-export function laidOut(blocks: readonly DossierBlock[], issuedBefore09 = false): DossierBlock[] {
-  const styled = blocks.map(withStyledTable);
-  return issuedBefore09 ? styled : styled.map(withShortHeader);
+export function laidOut(blocks: readonly DossierBlock[]): DossierBlock[] {
+  return blocks.map(withStyledTable).map(withShortHeader);
 }

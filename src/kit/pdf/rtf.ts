@@ -2,8 +2,8 @@ import { inLang } from '../base/i18n.ts';
 import { type MarkdownNode, markdownTree } from '../formats/markdown-tree.ts';
 import {
   asFacts,
+  type Letterhead,
   logoSize,
-  type PageHead,
   type PdfBlock,
   type PdfDocument,
   type PdfFact,
@@ -21,9 +21,8 @@ const languageCode = { fr: 1036, en: 2057 } as const;
  * The same document as a text to edit (RTF): titles are real styles, tables real tables. Every text is data: braces and
  * backslashes are escaped, signs beyond ASCII are written by their code.
  */
-export function renderRtf(document: PdfDocument, head: PageHead): string {
-  const footer =
-    head === 'legacy' || head.footer === '' ? document.footer : `${head.footer}\n${document.footer}`;
+export function renderRtf(document: PdfDocument, head: Letterhead): string {
+  const footer = head.footer === '' ? document.footer : `${head.footer}\n${document.footer}`;
   const lang = languageCode[document.lang];
   return [
     `{\\rtf1\\ansi\\ansicpg1252\\deff0\\deflang${lang}\\uc1`,
@@ -42,8 +41,7 @@ export function renderRtf(document: PdfDocument, head: PageHead): string {
   ].join('\n');
 }
 
-function letterheadLines(head: PageHead): string[] {
-  if (head === 'legacy') return [];
+function letterheadLines(head: Letterhead): string[] {
   const { logo, above, name, address, contact } = head;
   const lines = [above, name, address, contact].filter(Boolean).map(paragraph);
   if (logo === null) return lines;

@@ -4,10 +4,7 @@ import { test } from 'node:test';
 import { globSync } from 'tinyglobby';
 
 test('no text of the label or of a guide has a word that stopped newcomers', () => {
-  // Legacy texts are those of documents already issued, which keep their bytes.
-  const files = globSync(['src/label/**/*messages.ts', 'docs/guides/{office,territory}.*.md']).filter(
-    (path) => !path.includes('legacy-'),
-  );
+  const files = globSync(['src/label/**/*messages.ts', 'docs/guides/{office,territory}.*.md']);
   assert.ok(files.length > 0);
   const jargon =
     /co-construction|canonique|canonical|coût total|total cost|raisons des blancs|remise? en jeu|\ben audit/i;

@@ -1,10 +1,10 @@
 import type { Ctx } from '#kit/context/ctx.ts';
-import { letterheadAt } from '#people/public.ts';
+import { letterheadOf } from '#people/public.ts';
 import type { NamedTerritory } from '../core/model.rules.ts';
 import { readPressSettings } from '../press/queries.ts';
 
 export async function letterheadAddress(ctx: Ctx, organisationId: string): Promise<string | null> {
-  const { contact } = await letterheadAt(ctx, organisationId);
+  const { contact } = await letterheadOf(ctx, organisationId);
   return /[\p{L}\d._+-]+@[\p{L}\d-]+(\.[\p{L}\d-]+)+/u.exec(contact)?.[0] ?? null;
 }
 

@@ -27,8 +27,8 @@ function asBefore09(document: DocumentSource['document']): DocumentSource['docum
     block.kind === 'markdown' || block.kind === 'writtenText'
       ? { ...block, reading: { ...block.reading, cutsDeepLists: true, renumbersLists: true } }
       : block;
-  if (isDossier(document)) return { ...document, issuedBefore09: true, blocks: document.blocks.map(cut) };
-  return { ...document, issuedBefore09: true, blocks: document.blocks.map(cut) };
+  if (isDossier(document)) return { ...document, blocks: document.blocks.map(cut) };
+  return { ...document, blocks: document.blocks.map(cut) };
 }
 
 function withNote(document: DocumentSource['document'], text: string): DocumentSource['document'] {

@@ -5,7 +5,7 @@ import { sampleLogo } from '../../../test/harness/letterhead.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, story } from '../../../test/harness/world.ts';
 import { letterheadRefusals, letterheadWords } from './messages.ts';
-import { letterheadOf, readLetterhead } from './queries.ts';
+import { readLetterhead } from './queries.ts';
 
 const path = '/reglages/en-tete/mission-french-tech';
 const office = exampleId('organisation/mission-french-tech');
@@ -70,8 +70,4 @@ story('a new letterhead or name changes later documents, not those already issue
   assert.equal((await readLetterhead(world.ctx, office, before)).name, 'Mission French Tech');
   assert.equal((await readLetterhead(world.ctx, office, world.ctx.now())).name, 'Mission renommée');
   assert.ok((await bytes('/financements/rapport.pdf')).includes('/Subtype /Image'));
-
-  await sql`insert into people.letterhead_start values (${before})`.execute(world.ctx.db);
-  assert.equal(await letterheadOf(world.ctx, office, before), 'legacy');
-  assert.notEqual(await letterheadOf(world.ctx, office, world.ctx.now()), 'legacy');
 });

@@ -1,7 +1,7 @@
 import { buffer } from 'node:stream/consumers';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { isTestCopy } from '#kit/context/site-mode.ts';
-import type { Letterhead, PageHead } from '#kit/pdf/pdf-document.ts';
+import type { Letterhead } from '#kit/pdf/pdf-document.ts';
 import { blankLetterhead, markedAsTestCopy, type SavedLetterhead } from './rules.ts';
 import type { LetterheadTables } from './tables.ts';
 
@@ -31,26 +31,16 @@ export async function letterheadOf(
   ctx: Reader,
   organisationId: string | null,
   issuedAt?: Date,
-): Promise<PageHead> {
-  if (issuedAt && (await predatesLetterheads(ctx, issuedAt))) return 'legacy';
-  return letterheadAt(ctx, organisationId, issuedAt);
-}
-
-/** The same, never `legacy`: for a kind of document that the releases without letterheads did not have. */
-export async function letterheadAt(
-  ctx: Reader,
-  organisationId: string | null,
-  at?: Date,
 ): Promise<Letterhead> {
   const head =
     organisationId === null
       ? { ...blankLetterhead, name: '', logo: null }
-      : await readLetterhead(ctx, organisationId, at);
-  return (await isTestCopy(ctx, at)) ? markedAsTestCopy(head) : head;
+      : await readLetterhead(ctx, organisationId, issuedAt);
+  return (await isTestCopy(ctx, issuedAt)) ? markedAsTestCopy(head) : head;
 }
 
 /** The same for a document of the programme as a whole, which its office issues, or else the instance. */
-export async function programmeLetterhead(ctx: Reader, issuedAt?: Date): Promise<PageHead> {
+export async function programmeLetterhead(ctx: Reader, issuedAt?: Date): Promise<Letterhead> {
   return letterheadOf(ctx, await programmeIssuerId(ctx), issuedAt);
 }
 
@@ -74,12 +64,6 @@ export async function readLetterhead(ctx: Reader, organisationId: string, at?: D
     logo: stream && (await buffer(stream)),
     name: title || (await organisationNameAt(ctx, organisationId, at)),
   };
-}
-
-async function predatesLetterheads(ctx: Reader, at: Date): Promise<boolean> {
-  const db = ctx.db.withTables<LetterheadTables>();
-  const start = await db.selectFrom('people.letterhead_start').select('at').executeTakeFirst();
-  return start !== undefined && at <= start.at;
 }
 
 export async function organisationNameAt(ctx: Reader, organisationId: string, at?: Date): Promise<string> {

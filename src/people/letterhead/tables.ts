@@ -10,5 +10,4 @@ export type LetterheadTables = PeopleTables & {
     content: Jsonb<SavedLetterhead>;
     at: Date;
   };
-  'people.letterhead_start': { at: Date };
 };

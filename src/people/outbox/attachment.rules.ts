@@ -1,4 +1,4 @@
-import type { PageHead } from '#kit/pdf/pdf-document.ts';
+import type { Letterhead } from '#kit/pdf/pdf-document.ts';
 
 /** A document that goes with a message. It is drawn when the message leaves, so the action that sends it does not wait for a PDF. */
 interface PdfAttachment {
@@ -9,7 +9,7 @@ interface PdfAttachment {
   /** The organisation whose letterhead it has. */
   readonly issuerId: string | null;
   /** In place of that letterhead, for a document of somebody outside. It has no logo. */
-  readonly head?: PageHead;
+  readonly head?: Letterhead;
   /** Its date of issue, in ISO 8601. */
   readonly at: string;
 }

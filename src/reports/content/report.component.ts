@@ -2,7 +2,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { found } from '#kit/http/stop.ts';
 import type { SiteFrame } from '#kit/http/visit.ts';
-import { findOrganisation, letterheadAt } from '#people/public.ts';
+import { findOrganisation, letterheadOf } from '#people/public.ts';
 import { sectionTitle } from '../core/messages.ts';
 import {
   type Content,
@@ -105,7 +105,7 @@ export async function draftContent(
     computed: period ? [] : measuresOf(await readYear(year - 1)),
   };
   const sections = sectionsOf(material);
-  const { address, contact } = await letterheadAt(ctx, territory.id);
+  const { address, contact } = await letterheadOf(ctx, territory.id);
   const content = {
     year,
     period,

@@ -5,7 +5,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import type { Brochure, Chart, KeyFigure, Picture, Profile, Story } from '#kit/pdf/brochure.ts';
 import { renderDocx } from '#kit/pdf/docx.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
-import type { PageHead, PdfBar } from '#kit/pdf/pdf-document.ts';
+import type { Letterhead, PdfBar } from '#kit/pdf/pdf-document.ts';
 import { letterheadOf } from '#people/public.ts';
 import { logoBytes, monogramOf, summaryIn, withDefaultLogo } from '#register/public.ts';
 import { headlines } from '../content/headlines.rules.ts';
@@ -276,7 +276,7 @@ export function reportDocument(printed: Printed, printing: Printing, now: Date):
 }
 
 /** The territory's letterhead, with the site's logo if it has none of its own. */
-async function coverHead(ctx: Ctx, { content, publishedAt }: Printed): Promise<PageHead> {
+async function coverHead(ctx: Ctx, { content, publishedAt }: Printed): Promise<Letterhead> {
   const head = await letterheadOf(ctx, found(ctx.territory).id, publishedAt ?? undefined);
   return withDefaultLogo(ctx, head, content.logo);
 }
@@ -286,7 +286,6 @@ export async function renderReport(
   printed: Printed,
   format: Format,
   lang: Lang,
-  issuedBefore09 = false,
 ): Promise<Uint8Array> {
   const { content } = printed;
   const hashes = [
@@ -296,15 +295,7 @@ export async function renderReport(
   const images = new Map<string, Buffer | null>();
   for (const hash of hashes) images.set(hash, await logoBytes(ctx, hash));
   const document = reportDocument(printed, { year: content.year, lang, site, images }, ctx.now());
-  const blocks = document.blocks.map((block) =>
-    block.kind === 'markdown' || block.kind === 'foreword'
-      ? { ...block, reading: { renumbersLists: issuedBefore09 } }
-      : block,
-  );
-  return (format === 'pdf' ? renderPdf : renderDocx)(
-    { ...document, blocks, issuedBefore09 },
-    await coverHead(ctx, printed),
-  );
+  return (format === 'pdf' ? renderPdf : renderDocx)(document, await coverHead(ctx, printed));
 }
 
 export function fileName({ content, number, publishedAt }: Printed, format: Format, lang: Lang): string {

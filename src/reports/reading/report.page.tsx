@@ -27,8 +27,7 @@ import {
   publicPath,
 } from '../core/rules.ts';
 import { Cover, Headlines, ReportBody } from './body.component.tsx';
-import { fileName } from './document.component.ts';
-import { redrawEdition } from './issued.component.ts';
+import { fileName, renderReport } from './document.component.ts';
 import { readingWords } from './messages.ts';
 import { editionText } from './wording.component.ts';
 
@@ -177,7 +176,7 @@ export function downloadReport(format: Format): Screen {
     const stored = edition[format][lang];
     if (stored) return download(found(await ctx.files.get(stored)), name, mediaTypes[format]);
     return queued(async () =>
-      download(await redrawEdition(visit, edition, format, lang), name, mediaTypes[format]),
+      download(await renderReport(visit, edition, format, lang), name, mediaTypes[format]),
     )(visit);
   };
 }

@@ -5,7 +5,7 @@ import { openToAll } from '#kit/http/open-route.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Brochure } from '#kit/pdf/brochure.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
-import { letterheadAt } from '#people/public.ts';
+import { letterheadOf } from '#people/public.ts';
 import { resultWords } from './messages.ts';
 import { type Period, periodAsked } from './period.rules.ts';
 
@@ -33,7 +33,7 @@ export async function downloadResults(
   if (format === 'json') return json(files.json());
   if (format === 'csv') return openToAll(csvDownload(files.csv(), name));
   if (format !== 'pdf') return json({ code: 'FORMAT_INVALID', why: resultWords.badFormat }, 400);
-  const letterhead = await letterheadAt(visit.ctx, files.issuerId);
+  const letterhead = await letterheadOf(visit.ctx, files.issuerId);
   return queued(async () => download(await renderPdf(files.pdf(), letterhead), name, 'application/pdf'))(
     visit,
   );

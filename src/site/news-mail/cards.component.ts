@@ -12,7 +12,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import {
   type DoubtfulLink,
   findScope,
-  letterheadAt,
+  letterheadOf,
   type MailingDetails,
   type SenderLook,
 } from '#people/public.ts';
@@ -157,7 +157,7 @@ async function readMailingSender(ctx: Ctx, territoryId: string): Promise<Mailing
   const scoped = { ...ctx, territory };
   const state = await siteState(scoped);
   const legal = isRoot(state, territory) ? state.legal.contacts?.address : undefined;
-  return { territory, postalAddress: (await letterheadAt(scoped, territory.id)).address || legal || null };
+  return { territory, postalAddress: (await letterheadOf(scoped, territory.id)).address || legal || null };
 }
 
 /** A territory's look, which also reads what its mailings need. The outbox keeps it for one round. */

@@ -64,7 +64,7 @@ export const callEdition: IssuedKind = {
     if (!call) return null;
     const at = await publishedAt(ctx, call.id);
     const head = await programmeLetterhead(ctx, at);
-    const texts = editionWords(lang, { isLegacy: head === 'legacy' });
+    const texts = editionWords(lang);
     const w = texts.print;
     const blocks = spaced(lang, callArticles(call, lang, texts)).flatMap((one, rank): PdfBlock[] => [
       { kind: 'heading', level: 1, text: w.article(rank + 1, one.title) },

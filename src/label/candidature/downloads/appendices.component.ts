@@ -35,7 +35,7 @@ export async function appendicesOf(
   );
   const appendix = (chapter: string, file: NumberedFile): Appendix => {
     const { number, filename, sha256 } = file;
-    const title = w.title(number, attachmentName({ ...dossier, isBefore09: false }, file, lang));
+    const title = w.title(number, attachmentName(dossier, file, lang));
     const planned: Appendable | { fault: 'notPdf' } = plan.get(sha256) ?? { fault: 'notPdf' };
     if (!('fault' in planned)) {
       const pdf = { sha256, pages: planned.pages, open: () => store.get(sha256) };

@@ -15,7 +15,6 @@ export interface AttachedDossier {
   readonly deposit: { readonly at: Date } | null;
   /** By the hash of a vote's signed copy or published extract, the name of its council. */
   readonly resolutionFiles: ReadonlyMap<string, string>;
-  readonly isBefore09: boolean;
 }
 
 export interface NumberedFile extends Pick<DepositPiece, 'filename' | 'sha256'> {
@@ -53,7 +52,7 @@ export function printedSlotName({ call }: AttachedDossier, slot: string | undefi
 
 export function attachmentName(dossier: AttachedDossier, file: NumberedFile, lang: Lang): string {
   if (file.letter) return `${fileWords.file[lang]}, ${file.letter.structureName}`;
-  const council = dossier.isBefore09 ? undefined : dossier.resolutionFiles.get(file.sha256);
+  const council = dossier.resolutionFiles.get(file.sha256);
   return council
     ? inLang(downloadWords, lang).resolutionOf(council)
     : printedSlotName(dossier, file.slot, lang);

@@ -48,8 +48,7 @@ export function dossierDocument(dossier: PrintedDossier, printing: Printing): Do
     coverPicture: cover && { ...cover, credit: content.cover?.credit ?? '' },
     colour: look.colour ?? undefined,
     // With a single criterion, the contents would have one line for all the answers.
-    contentsDepth: call.content.criteria.length === 1 && !dossier.isBefore09 ? 2 : 1,
-    issuedBefore010: dossier.isBefore010,
+    contentsDepth: call.content.criteria.length === 1 ? 2 : 1,
     ...(notes ? notedBody(dossier, { ...printing, notes }) : earlierBody(dossier, printing)),
   };
 }
@@ -168,7 +167,7 @@ function chapters<Block>(
       chapter(`${rank + 1}. ${criterion.name[lang]}`, [
         ...answerBlocks(dossier, criterion, lang, written),
         ...figures.ofCriterion(criterion.key, drawChart),
-        ...(dossier.isBefore09 ? [] : figures.cautions(criterion.key)),
+        ...figures.cautions(criterion.key),
         ...missingFigures(dossier, criterion, lang),
       ]),
     ),
@@ -221,12 +220,12 @@ function reasonOf(filled: Filled<unknown> | undefined, lang: Lang): string | nul
 }
 
 function answerBlocks<Block>(
-  { content: { answers }, isBefore09 }: PrintedDossier,
+  { content: { answers } }: PrintedDossier,
   criterion: CallCriterion,
   lang: Lang,
   written: Written<Block>,
 ): (Block | PdfBlock)[] {
-  const asks = isBefore09 || !repeatsItsName(criterion);
+  const asks = !repeatsItsName(criterion);
   return criterion.questions.flatMap(({ key, ask }): (Block | PdfBlock)[] => {
     const { answer, rich } = answers.find((one) => one.question === key) ?? {};
     return [
@@ -340,15 +339,13 @@ function commitmentBlocks(
 }
 
 export function resolutionBlocks(
-  { deliberations, isBefore09 }: Pick<PrintedDossier, 'deliberations' | 'isBefore09'>,
+  { deliberations }: Pick<PrintedDossier, 'deliberations'>,
   lang: Lang,
 ): PdfBlock[] {
   const cited = ({ assembly, date, title, wording }: CitedDeliberation): string =>
     `${assembly.name}, ${date === null ? downloadWords.noDate[lang] : formatPartialDate(date, lang)}\n${title[lang]} – ${wording[lang]}`;
   const items = deliberations.map((vote) =>
-    vote.number && !isBefore09
-      ? `${resolutionWords.numbered[lang](vote.number.text)}, ${cited(vote)}`
-      : cited(vote),
+    vote.number ? `${resolutionWords.numbered[lang](vote.number.text)}, ${cited(vote)}` : cited(vote),
   );
   return items.length === 0 ? [] : [{ kind: 'list', items }];
 }

@@ -4,6 +4,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { renderDocx } from '#kit/pdf/docx.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
+import { sampleLetterhead } from '../../../../test/harness/letterhead.ts';
 import { pdfText, withoutPdftotext } from '../../../../test/harness/pdf-text.ts';
 import type { CallContent } from '../../model/call-content.rules.ts';
 import type { DepositFigure, Frozen } from '../../model/deposit-content.rules.ts';
@@ -61,12 +62,12 @@ const expected = [...captions, '510 jobs', 'Marine, 2026', '[3] Survey 2025'];
 
 test('both charts are in the DOCX', async () => {
   const xml = strFromU8(
-    unzipSync(await renderDocx(document, 'legacy'))['word/document.xml'] ?? assert.fail(),
+    unzipSync(await renderDocx(document, sampleLetterhead))['word/document.xml'] ?? assert.fail(),
   );
   for (const text of expected) assert.ok(xml.includes(text), text);
 });
 
 test('both charts are in the PDF', { skip: withoutPdftotext }, async () => {
-  const text = pdfText(await renderPdf(document, 'legacy'));
+  const text = pdfText(await renderPdf(document, sampleLetterhead));
   for (const one of expected) assert.ok(text.includes(one), `${one} in ${text}`);
 });

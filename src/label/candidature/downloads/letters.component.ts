@@ -11,7 +11,6 @@ import { shownBody } from '../letters/files/rules.ts';
 import type { LetterPromise } from '../letters/letter.rules.ts';
 import { letterWords } from '../letters/messages.ts';
 import type { SignedLetter } from '../letters/queries.ts';
-import { attachmentsOf } from './attachments.component.ts';
 import { sharedTexts } from './letters.rules.ts';
 import { downloadWords, supportWords } from './messages.ts';
 import type { PrintedDossier } from './queries.ts';
@@ -22,22 +21,13 @@ export function amountText(kind: string, cents: bigint | null, lang: Lang): stri
   return kind === 'cash' ? formatAmount(cents, lang) : w.notApplicable;
 }
 
-/** A version that was submitted before pledges were printed keeps its bytes. */
+/** A version that was submitted before pledges were printed shows none. */
 export function printedPledge({ deposit }: PrintedDossier, { promise }: SignedLetter): LetterPromise | null {
   return deposit?.documentVersion === null ? null : promise;
 }
 
 /** Who supports and how many, each shared text once, then the letters that say something of their own. */
 export function letterBlocks(dossier: PrintedDossier, lang: Lang): PdfBlock[] {
-  const numbers = new Map(attachmentsOf(dossier).map(({ letter, number }) => [letter?.id, number]));
-  const whereIs = ({ id }: SignedLetter): string => {
-    const number = numbers.get(id);
-    return number ? fileWords.attachedAs[lang](number) : fileWords.erased[lang];
-  };
-  if (dossier.isBefore09)
-    return dossier.letters.flatMap((one) =>
-      oneLetter(dossier, one, one.fileSha256 ? `${shownBody(one)} ${whereIs(one)}` : one.body, lang),
-    );
   const letters = dossier.supporters.flat();
   if (letters.length === 0) return [];
   const w = inLang(supportWords, lang);
@@ -95,21 +85,19 @@ function provenance(letters: readonly SignedLetter[], lang: Lang): PdfBlock[] {
 }
 
 function oneLetter(dossier: PrintedDossier, letter: SignedLetter, body: string, lang: Lang): PdfBlock[] {
-  const { structureName, signatoryName, capacity, signedAt, origin } = letter;
+  const { structureName, signatoryName, capacity, signedAt } = letter;
   const pledge = printedPledge(dossier, letter);
   const texts = pledge ? [body, pledgeText(pledge, lang)] : [body];
-  const staysWithSignature = (rank: number): boolean => !dossier.isBefore09 && rank === texts.length - 1;
   return [
     { kind: 'heading', level: 2, text: structureName },
     ...texts.map(
       (text, rank): PdfBlock => ({
         kind: 'paragraph',
         text,
-        ...(staysWithSignature(rank) && { keepWithNext: true }),
+        ...(rank === texts.length - 1 && { keepWithNext: true }),
       }),
     ),
     muted([signatoryName, capacity, formatDay(signedAt, lang)].filter(Boolean).join(', ')),
-    ...(origin && dossier.isBefore09 ? [muted(originWords.signedOn[lang](origin.site))] : []),
   ];
 }
 

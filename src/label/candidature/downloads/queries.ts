@@ -6,7 +6,7 @@ import {
 } from '#council/public.ts';
 import { findPiece } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { issuedBefore09, ranReleaseAt } from '#kit/context/releases.ts';
+import { issuedBefore09 } from '#kit/context/releases.ts';
 import { answeredCall, type Call, lastEdition } from '../../call/calls/queries.ts';
 import type { RuleAnswer } from '../../model/call-content.rules.ts';
 import type { DepositContent, Frozen } from '../../model/deposit-content.rules.ts';
@@ -56,8 +56,6 @@ export interface PrintedDossier extends DossierVersion {
   readonly deliberations: readonly CitedDeliberation[];
   readonly votes: RecordedVotes;
   readonly at: Date;
-  readonly isBefore09: boolean;
-  readonly isBefore010: boolean;
   /** Empty for an outside call, and for a version that was filed before release 0.9. */
   readonly rules: readonly RuleAnswer[];
 }
@@ -73,8 +71,7 @@ export async function readPrintedDossier(ctx: Ctx, version: DossierVersion): Pro
   const call = await answeredCall(ctx, content.call);
   // An expert's version has no steering body, but has the rules' results.
   const { label, governance } = deposit?.content ?? content;
-  const isBefore09 = deposit !== null && (await issuedBefore09(ctx, deposit.at));
-  const omitsRules = candidature.isExternal || isBefore09;
+  const omitsRules = candidature.isExternal || (deposit !== null && (await issuedBefore09(ctx, deposit.at)));
   return {
     ...version,
     call,
@@ -85,8 +82,6 @@ export async function readPrintedDossier(ctx: Ctx, version: DossierVersion): Pro
     resolutionFiles: await resolutionFiles(ctx, votes),
     deliberations: votesHeldBy(votes, at, deposit?.timeZone),
     votes,
-    isBefore09,
-    isBefore010: deposit !== null && (await ranReleaseAt(ctx, 'c2007be21', deposit.at)),
     at,
   };
 }

@@ -5,7 +5,7 @@ import type { IssuedKind } from '#kit/context/data-declaration.ts';
 import type { DocumentSource, IssuedRef } from '#kit/context/issued-shape.ts';
 import { issuedBefore09 } from '#kit/context/releases.ts';
 import { inTimeZone } from '#kit/dates/instant.ts';
-import { letterheadAt } from '#people/public.ts';
+import { letterheadOf } from '#people/public.ts';
 import { logoBytes } from '#register/public.ts';
 import type { Frozen } from '../../model/deposit-content.rules.ts';
 import { filesOf, type Look } from '../../model/rich-answer.rules.ts';
@@ -55,7 +55,7 @@ export async function dossierSource(
   const pictureBytes = [...files.values()].reduce((sum, file) => sum + file.length, 0);
   const appended = edition === 'complete' ? await appendicesOf(ctx.files, printed, pictureBytes, lang) : null;
   const isPlain = !appended && deposit !== null && (deposit.documentVersion ?? 1) < 3;
-  const head = await letterheadAt(ctx, candidature.organisationId, deposit?.at);
+  const head = await letterheadOf(ctx, candidature.organisationId, deposit?.at);
   const siteLogo = isPlain ? null : (files.get(look.logo?.sha256 ?? '') ?? null);
   return {
     document: inTimeZone(deposit?.timeZone, () =>

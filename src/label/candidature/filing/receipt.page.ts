@@ -6,7 +6,7 @@ import { ranReleaseAt } from '#kit/context/releases.ts';
 import { roleNames } from '#kit/context/viewer.ts';
 import { formatDay, formatInstant, inTimeZone } from '#kit/dates/instant.ts';
 import type { Screen } from '#kit/http/visit.ts';
-import type { PageHead, PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
+import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { issuedDownload } from '#people/documents/actions.ts';
 import { findMandate, organisationNameAt, programmeLetterhead } from '#people/public.ts';
 import { annexSlot } from '../../model/completeness.rules.ts';
@@ -14,7 +14,6 @@ import type { Deposit } from '../candidatures/deposits.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { readableDeposit } from './deposit.page.tsx';
 import { depositorErasedAt, filedVersion, nameAsFiled } from './filed-version.queries.ts';
-import { firstReceiptWords, legacyReceiptWords } from './legacy-receipt.messages.ts';
 import { receiptWords } from './messages.ts';
 import { firstReceiptRoles, receiptRoles } from './receipt-roles.messages.ts';
 
@@ -26,22 +25,11 @@ export interface ReceiptFacts {
   readonly filedBy: string | null;
   /** The depositor's role and organisation, under their names of that day. */
   readonly mandate: string | null;
-  readonly head: PageHead;
 }
-
-const wordsOf = (lang: Lang, { head, deposit }: Pick<ReceiptFacts, 'head' | 'deposit'>) =>
-  inLang(
-    {
-      ...receiptWords,
-      ...(deposit.documentVersion === null && firstReceiptWords),
-      ...(head === 'legacy' && legacyReceiptWords),
-    },
-    lang,
-  );
 
 /** The receipt of a deposit: number, moment, who under which mandate, and the fingerprint of all that was frozen. */
 export function receiptDocument(lang: Lang, facts: ReceiptFacts): PdfDocument {
-  const w = wordsOf(lang, facts);
+  const w = inLang(receiptWords, lang);
   const { candidature, deposit, mandate } = facts;
   const { content } = deposit;
   const rehearsal = candidature.standing === 'rehearsal';
@@ -72,8 +60,8 @@ export function receiptDocument(lang: Lang, facts: ReceiptFacts): PdfDocument {
   };
 }
 
-function pieceBlocks(lang: Lang, { candidature, deposit, head }: ReceiptFacts): PdfBlock[] {
-  const w = wordsOf(lang, { head, deposit });
+function pieceBlocks(lang: Lang, { candidature, deposit }: ReceiptFacts): PdfBlock[] {
+  const w = inLang(receiptWords, lang);
   const nameOf = (slot: string) =>
     candidature.call.content.pieces.find((one) => one.slot === slot)?.name[lang] ??
     (slot === annexSlot ? w.annex : slot);
@@ -94,8 +82,8 @@ function pieceBlocks(lang: Lang, { candidature, deposit, head }: ReceiptFacts): 
   ];
 }
 
-function letterBlocks(lang: Lang, { deposit, head }: ReceiptFacts): PdfBlock[] {
-  const w = wordsOf(lang, { head, deposit });
+function letterBlocks(lang: Lang, { deposit }: ReceiptFacts): PdfBlock[] {
+  const w = inLang(receiptWords, lang);
   const rows = deposit.content.letters.map((one) => [
     one.structure,
     formatDay(new Date(one.signedAt), lang),
@@ -130,7 +118,7 @@ export const depositReceipt: IssuedKind = {
     const { candidature, deposit } = version;
     const head = await programmeLetterhead(ctx, deposit.at);
     const filedBy = await nameAsFiled(ctx, deposit);
-    const facts = { ...version, head, filedBy, mandate: await mandateAsFiled(ctx, deposit, lang) };
+    const facts = { ...version, filedBy, mandate: await mandateAsFiled(ctx, deposit, lang) };
     const document = inTimeZone(deposit.timeZone, () => receiptDocument(lang, facts));
     const checkpoint = await documentCheckpoint(
       ctx,

@@ -149,7 +149,7 @@ story('nobody else gets a receipt, and a deposit that is not there has none', as
   }
 });
 
-const copied = 'a receipt’s text is a checkpoint that the journal extends; an old one keeps its wording';
+const copied = 'a receipt’s text is a checkpoint that the journal extends';
 
 if (spawnSync('pdftotext', ['-v']).error) test(copied, { skip: 'pdftotext is not here' });
 else
@@ -160,12 +160,4 @@ else
     const { reason, seq, rows } = await verifyCheckpoint(world.ctx, stdout);
     assert.deepEqual([reason, seq], ['EXTENDS', rows]);
     assert.match(stdout.toString(), /Attestation du déposant/);
-
-    await sqlOn(world, "insert into people.letterhead_start values ('2100-01-01')");
-    await sqlOn(world, 'delete from people.issued_document');
-    const old = Buffer.from(await (await lead.raw(receipt)).arrayBuffer());
-    assert.match(
-      spawnSync('pdftotext', ['-', '-'], { input: old }).stdout.toString(),
-      /Attestation du dépositaire/,
-    );
   });

@@ -11,6 +11,6 @@ export const committeeOpinion: IssuedKind = {
     const [given] = await givenAdvices(ctx, { placeId: record });
     if (!given) return null;
     const head = await programmeLetterhead(ctx, given.at);
-    return { document: adviceDocument(lang, given, head), head };
+    return { document: adviceDocument(lang, given), head };
   },
 };

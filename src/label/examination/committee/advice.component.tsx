@@ -1,26 +1,16 @@
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { PageHead, PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
+import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { Fact, Unknown } from '#kit/ui/fact.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import type { AdviceDecision, AdviceOutcome, AdvicePoint } from '../../model/advice.rules.ts';
 import { adviceWords, outcomeNames } from './advice.messages.ts';
 import type { GivenAdvice, OutsideAdvice } from './advice.queries.ts';
-import { firstOutcomeNames, legacyAdviceWords, legacyOutcomeNames } from './legacy-advice.messages.ts';
 
-/** The advice as it is handed to the applicant: drawn from what was frozen, so the same bytes whenever it is asked for. */
-export function adviceDocument(
-  lang: Lang,
-  { content, sha256, at, documentVersion }: GivenAdvice,
-  head: PageHead,
-): PdfDocument {
-  const w = inLang(head === 'legacy' ? { ...adviceWords, ...legacyAdviceWords } : adviceWords, lang);
-  const outcomes = {
-    ...outcomeNames,
-    ...(documentVersion === null && firstOutcomeNames),
-    ...(head === 'legacy' && legacyOutcomeNames),
-  };
+/** The advice as it is handed to the applicant, drawn from what was frozen. */
+export function adviceDocument(lang: Lang, { content, sha256, at }: GivenAdvice): PdfDocument {
+  const w = inLang(adviceWords, lang);
   const { decision } = content;
   return {
     standard: 'ua-1',
@@ -29,7 +19,7 @@ export function adviceDocument(
     subtitle: content.candidature.title[lang],
     at,
     meta: [
-      { label: w.outcome, value: outcomes[content.outcome][lang] },
+      { label: w.outcome, value: outcomeNames[content.outcome][lang] },
       { label: w.on, value: formatPartialDate(decision.on, lang) },
       { label: w.manner, value: decision.manner === 'vote' ? w.byVote : w.byConsensus },
       { label: w.carrier, value: content.candidature.carrier || w.unknown },

@@ -3,7 +3,7 @@ import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import type { PageHead, PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
+import type { Letterhead, PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
 import { type LetterPromise, letterParagraphs, type StoredLetter } from '../letter.rules.ts';
 import { letterSigningWords } from '../signing.messages.ts';
 import { copyWords } from './messages.ts';
@@ -20,7 +20,7 @@ export function pledgeFacts(promise: LetterPromise | null, lang: Lang): PdfFact[
 }
 
 /** A letter is its organisation's, so it has no letterhead of this site. */
-export function supporterHead(name: string): PageHead {
+export function supporterHead(name: string): Letterhead {
   return { name, above: '', address: '', contact: '', footer: '', logo: null };
 }
 

@@ -9,7 +9,7 @@ import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
-import { letterheadAt, programmeIssuerId } from '#people/public.ts';
+import { letterheadOf, programmeIssuerId } from '#people/public.ts';
 import { briefingWaits, briefingWords } from '../../../core/briefing.messages.ts';
 import { onlyExpert } from '../../../core/office.permissions.ts';
 import { officeJury } from '../../jury/access.page.ts';
@@ -139,7 +139,7 @@ export function downloadBriefing(load: CopyLoader): Screen {
     const { jury, wait, path, note } = await load(visit);
     if (wait) return redirect(visit, path);
     const document = briefingDocument(await readBriefing(ctx, jury), note, ctx.now(), lang);
-    const pdf = await renderPdf(document, await letterheadAt(ctx, await programmeIssuerId(ctx)));
+    const pdf = await renderPdf(document, await letterheadOf(ctx, await programmeIssuerId(ctx)));
     const response = download(pdf, `synthese-${jury.slug}.pdf`, mediaTypes.pdf);
     response.headers.set('cache-control', 'private, no-store');
     return response;

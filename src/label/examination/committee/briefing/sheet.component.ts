@@ -52,7 +52,7 @@ function summaryBlocks({ filed }: BriefingDossier, lang: Lang): PdfBlock[] {
 function supportBlocks({ filed }: BriefingDossier, lang: Lang): PdfBlock[] {
   if (!filed) return [];
   const { commitments, deliberations } = filed;
-  const votes = resolutionBlocks({ deliberations, isBefore09: false }, lang);
+  const votes = resolutionBlocks({ deliberations }, lang);
   const heading: PdfBlock = { kind: 'heading', level: 2, text: filingWords.resolutions[lang] };
   return [
     ...(commitments.length > 0 ? [commitmentTable(commitments, lang)] : []),
