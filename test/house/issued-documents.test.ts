@@ -9,8 +9,7 @@ const notIssued: Readonly<Record<string, string>> = {
   'it renders the issued documents, and the mail that carries one': `people/documents/actions.ts
     people/documents/render.queries.ts people/outbox/attachment.queries.ts`,
   'its feature stores the file, with its hash in the journal or the edition': `label/examination/decisions/document.page.ts
-    council/publication/extract.page.tsx council/publication/publish.page.tsx reports/reading/document.component.ts
-    reports/reading/issued.component.ts`,
+    council/publication/extract.page.tsx council/publication/publish.page.tsx reports/reading/document.component.ts`,
   'a draft, a model or a sample': `council/minutes/download.page.ts council/publication/text.page.tsx
     funding/applications/issued.queries.ts label/candidature/council-note/note.page.tsx label/candidature/downloads/page.ts
     label/candidature/letters/model/page.ts people/letterhead/page.tsx council/papers/texts.page.tsx`,

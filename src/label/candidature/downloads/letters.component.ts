@@ -11,6 +11,7 @@ import { shownBody } from '../letters/files/rules.ts';
 import type { LetterPromise } from '../letters/letter.rules.ts';
 import { letterWords } from '../letters/messages.ts';
 import type { SignedLetter } from '../letters/queries.ts';
+import { attachmentsOf } from './attachments.component.ts';
 import { sharedTexts } from './letters.rules.ts';
 import { downloadWords, supportWords } from './messages.ts';
 import type { PrintedDossier } from './queries.ts';
@@ -28,6 +29,7 @@ export function printedPledge({ deposit }: PrintedDossier, { promise }: SignedLe
 
 /** Who supports and how many, each shared text once, then the letters that say something of their own. */
 export function letterBlocks(dossier: PrintedDossier, lang: Lang): PdfBlock[] {
+  const numbers = new Map(attachmentsOf(dossier).map(({ letter, number }) => [letter?.id, number]));
   const letters = dossier.supporters.flat();
   if (letters.length === 0) return [];
   const w = inLang(supportWords, lang);

@@ -38,10 +38,6 @@ export const fileWords = {
   },
   addedOn: { fr: (moment: string) => `Ajoutée le ${moment}.`, en: (moment: string) => `Added on ${moment}.` },
   bySignatory: { fr: 'PDF envoyé par le signataire', en: 'PDF sent by the signatory' },
-  attachedAs: {
-    fr: (number: string) => `Voir la pièce jointe ${number}.`,
-    en: (number: string) => `See attachment ${number}.`,
-  },
   erased: {
     fr: 'Le PDF a été effacé avec les données de son signataire.',
     en: 'The PDF was erased with its signatory’s data.',
