@@ -41,7 +41,6 @@ export {
   FindingCard,
   FindingDrawing,
   FindingNotes,
-  type ShownFinding,
 } from './observatory/findings/model/card.component.tsx';
 export { FillLayersLink, mayFillLayers } from './observatory/settings/layers.component.tsx';
 export { summariesPath } from './observatory/settings/summaries-path.rules.ts';

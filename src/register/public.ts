@@ -1,6 +1,7 @@
 export { countryName } from '#kit/base/countries.ts';
 export { plainText } from '#kit/base/text.ts';
 export { readWebsite } from '#kit/base/web-address.ts';
+export { dotsOf, dotsText } from '#kit/blocks/dots.ts';
 export { isOrdered, meets } from '#kit/fields/condition.ts';
 export type { CellValue } from '#kit/fields/field.ts';
 export { nameKey } from '#sirene/public.ts';
@@ -390,11 +391,16 @@ export {
   registerYear,
 } from './observatory/dashboards/year.queries.ts';
 export { findingsPath, publicFindingPath } from './observatory/findings/kept.rules.ts';
-export { type Finding, inBoth, sentenceOf } from './observatory/findings/model/finding.rules.ts';
+export {
+  type Finding,
+  inBoth,
+  type ShownFinding,
+  sentenceOf,
+} from './observatory/findings/model/finding.rules.ts';
 export {
   datedSource,
-  dotsOf,
-  dotsText,
+  findingBlock,
+  findingUnit,
   itemsOf as findingItems,
   noteText,
   remarkText,

@@ -1,4 +1,5 @@
 // What a page, a document or a slide shows, described once. A block is plain data in one language, and can be stored.
+import type { Lang } from '../base/i18n.ts';
 import type { PartialDate } from '../dates/partial-date.ts';
 import type { ImageFile } from '../files/stored-image.ts';
 import type { Value } from './value.ts';
@@ -37,7 +38,11 @@ export interface Profile {
   /** The rank of its colour. */
   readonly tone?: number;
   readonly detail?: string;
+  /** A word beside the name, such as « Nouveau ». */
+  readonly badge?: string;
   readonly text?: string;
+  /** The language of `text`, where it may not be the block's. */
+  readonly textLang?: Lang;
   readonly facts?: readonly { readonly label: string; readonly value: string | Value }[];
   readonly path?: string;
 }
@@ -69,6 +74,8 @@ export type BlockContent =
       readonly image: ImageFile | { readonly svg: string };
       readonly alt: string;
       readonly credit?: string;
+      /** What the picture already says, for a reader who does not see it. */
+      readonly values?: readonly Item[];
       readonly items: readonly Item[];
     };
 

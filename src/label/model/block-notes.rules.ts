@@ -9,7 +9,7 @@ export interface BlockNotes {
   numberOf(block: AnswerBlock): number;
 }
 
-function noteText(block: AnswerBlock, lang: Lang): string {
+export function noteText(block: AnswerBlock, lang: Lang): string {
   const { definition, perimeter, source } = block[lang];
   const [method, day] = [definition.replaceAll('\n', ' '), formatPartialDate(block.day, lang)];
   return lang === 'fr'

@@ -1,5 +1,5 @@
 import type { Ctx } from '#kit/context/ctx.ts';
-import { findingItems, keptFindings, remarkText, sentenceOf } from '#register/public.ts';
+import { findingItems, findingUnit, keptFindings, remarkText, sentenceOf } from '#register/public.ts';
 import { both, type Measure, noText } from '../core/rules.ts';
 import type { YearData } from './queries.ts';
 
@@ -13,7 +13,11 @@ export async function findingMeasures(ctx: Ctx, { year, today }: YearData): Prom
       label: both((lang) => sentenceOf(finding, lang)),
       display: {
         kind: 'chart',
-        bars: findingItems(finding.picture).map(({ label, value, text }) => ({ label, value, text })),
+        shape: finding.picture.kind,
+        bars: findingItems(finding.picture).map(({ path, ...bar }) => ({
+          ...bar,
+          unit: findingUnit(finding.picture),
+        })),
       },
       basis: both((lang) => remarkText(finding, lang)),
       isIncomparable: true,

@@ -1,7 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Lang, Said } from '#kit/base/i18n.ts';
+import type { Unit } from '#kit/blocks/value.ts';
 import type { Period } from '#kit/dates/period.ts';
 import type { ImageFile } from '#kit/files/stored-image.ts';
+import type { Finding } from '#register/public.ts';
 
 export const teamPath = '/territoire/rapports';
 export const publicPath = '/rapports-annuels';
@@ -95,6 +97,10 @@ export interface Bar {
   readonly label: Said;
   readonly value: number;
   readonly text: Said;
+  /** Editions up to 0.11 have none of these. */
+  readonly unit?: Unit | null;
+  readonly note?: Said;
+  readonly isHighlighted?: boolean;
 }
 
 export interface Champion {
@@ -120,7 +126,7 @@ export interface DatedItem {
 export type Display =
   /** A null text is an unknown value, which only older editions show. `value`, in euros for an amount, is set against a target. */
   | { readonly kind: 'figure'; readonly text: Said | null; readonly value?: number | undefined }
-  | { readonly kind: 'chart'; readonly bars: readonly Bar[] }
+  | { readonly kind: 'chart'; readonly bars: readonly Bar[]; readonly shape?: Finding['picture']['kind'] }
   | { readonly kind: 'champions'; readonly champions: readonly Champion[] }
   | { readonly kind: 'timeline'; readonly items: readonly DatedItem[] }
   | { readonly kind: 'map'; readonly svg: string; readonly credit: string; readonly towns: readonly Bar[] }

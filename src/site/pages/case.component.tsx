@@ -14,8 +14,8 @@ import {
   type OpeningFigure,
   openingFigures,
   plainCounts,
-  type ShownFinding,
 } from '#register/parts.tsx';
+import type { ShownFinding } from '#register/public.ts';
 import {
   directoryChain,
   type Finding,

@@ -14,6 +14,8 @@ const item = z.object({
   label: line,
   text: line,
   value: z.number().nullable(),
+  unit: z.enum(['cents', 'share', 'number']).optional(),
+  precision: z.enum(['exact', 'atLeast', 'atMost', 'range', 'unknown']).optional(),
   note: line,
   isHighlighted: z.boolean().optional(),
   figures: z

@@ -12,8 +12,11 @@ import { territoryWords } from '#register/actors/figures/territory-definitions.r
 import { perimeterName } from '#register/actors/figures/territory-totals.rules.ts';
 import { topSectors } from '#register/actors/model/subdomain.rules.ts';
 import { directoryNote, numberText } from '#register/observatory/findings/directory.rules.ts';
-import type { ShownFinding } from '#register/observatory/findings/model/card.component.tsx';
-import { inBoth, type PictureItem } from '#register/observatory/findings/model/finding.rules.ts';
+import {
+  inBoth,
+  type PictureItem,
+  type ShownFinding,
+} from '#register/observatory/findings/model/finding.rules.ts';
 import { countWords } from './messages.ts';
 
 const barsMax = 7;

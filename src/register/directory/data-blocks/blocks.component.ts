@@ -33,7 +33,7 @@ import {
 import { figureTotals } from '#register/observatory/dashboards/totals.queries.ts';
 import { headlineFigures, type LargeFigure } from '../profile/headline-figures.component.tsx';
 import { type ClaimedValue, foundedClaim, latestYearClaim, leaderClaim } from './claims.rules.ts';
-import { findingBlock, findingChoices } from './finding.component.ts';
+import { findingChoices, keptFindingBlock } from './finding.component.ts';
 import { blockWords } from './messages.ts';
 import { type PictureId, pictureSvg, territoryPicture } from './pictures.component.ts';
 import {
@@ -67,7 +67,7 @@ export async function directoryBlockChoices(reader: Ctx, lang: Lang): Promise<Bl
 /** Null for an unknown id, and where the directory has nothing to show. */
 export async function directoryBlock(reader: Ctx, id: string): Promise<DirectoryBlock | null> {
   const ctx = publicReader(reader);
-  if (id.startsWith(findingPrefix)) return findingBlock(ctx, id);
+  if (id.startsWith(findingPrefix)) return keptFindingBlock(ctx, id);
   const measured = await measureTerritory(ctx, civilDay(ctx.now()));
   if (id === 'figures') return figuresBlock(ctx, measured);
   if (id === 'map') return mapBlock(ctx, measured);

@@ -9,6 +9,7 @@ import { type Finding, sentenceOf } from '#register/observatory/findings/model/f
 import {
   captionText,
   datedSource,
+  findingUnit,
   itemsOf,
   remarkText,
 } from '#register/observatory/findings/model/shown.rules.ts';
@@ -37,6 +38,8 @@ export function findingChart(finding: Finding, today: string): DirectoryBlock {
       label: one.label[lang],
       text: one.text[lang],
       value: one.value,
+      unit: findingUnit(picture),
+      precision: 'exact',
       note: one.note?.[lang] ?? '',
       ...(one.isHighlighted && { isHighlighted: true }),
     })),
@@ -72,7 +75,7 @@ export async function whyNoFinding(
   return { name: proposal ? sentenceOf(proposal, lang) : '', cause: findingWords.notKept[lang] };
 }
 
-export async function findingBlock(ctx: Ctx, id: string): Promise<DirectoryBlock | null> {
+export async function keptFindingBlock(ctx: Ctx, id: string): Promise<DirectoryBlock | null> {
   const finding = await keptFinding(ctx, id.slice(findingPrefix.length));
   if (!finding) return null;
   const svgIn = (lang: Lang): string =>

@@ -1,4 +1,5 @@
 // A part of a territory's public data as plain values, which a document can keep.
+import type { Unit, Value } from '#kit/blocks/value.ts';
 
 export interface BlockItem {
   readonly label: string;
@@ -6,6 +7,9 @@ export interface BlockItem {
   readonly text: string;
   /** The length of its bar. Null where it is unknown, or has no bar. */
   readonly value: number | null;
+  /** Blocks stored up to 0.11 have neither. */
+  readonly unit?: Unit | undefined;
+  readonly precision?: Exclude<Value['precision'], 'stored'> | undefined;
   readonly note: string;
   readonly isHighlighted?: boolean | undefined;
   /** A champion's public funds and headcount. */

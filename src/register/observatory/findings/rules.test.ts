@@ -1,13 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { present } from '#kit/base/result.ts';
+import { dotsOf } from '#kit/blocks/dots.ts';
 import { type ChainCounts, chainFinding } from './chain.rules.ts';
 import { championsFinding } from './champions.rules.ts';
 import { cooperationFinding } from './cooperation.rules.ts';
 import { growthFinding } from './growth.rules.ts';
 import { bestThree, checkKept } from './kept.rules.ts';
 import { type Finding, sentenceOf } from './model/finding.rules.ts';
-import { dotsOf, remarkText } from './model/shown.rules.ts';
+import { remarkText } from './model/shown.rules.ts';
 import { type Title, titleFaults, titleOf } from './title.rules.ts';
 
 const counted = { day: '2026-11-23', perimeter: { fr: 'Ici', en: 'Here' } };

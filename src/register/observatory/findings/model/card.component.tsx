@@ -1,13 +1,8 @@
 import type { ComponentChildren, VNode } from 'preact';
 import type { Lang } from '#kit/base/i18n.ts';
-import { type Finding, type FindingPicture, sentenceOf } from './finding.rules.ts';
-import { dotsOf, dotsText, noteText } from './shown.rules.ts';
-
-/** What a card draws, which is also all that a filed document keeps. */
-export type ShownFinding = Pick<
-  Finding,
-  'sentence' | 'statement' | 'values' | 'caption' | 'picture' | 'caveat' | 'note'
->;
+import { dotsOf, dotsText } from '#kit/blocks/dots.ts';
+import { type FindingPicture, type ShownFinding, sentenceOf } from './finding.rules.ts';
+import { noteText } from './shown.rules.ts';
 
 interface CardProps {
   readonly finding: ShownFinding;

@@ -63,6 +63,12 @@ export interface Finding {
   readonly strength: number;
 }
 
+/** What a card draws. */
+export type ShownFinding = Pick<
+  Finding,
+  'sentence' | 'statement' | 'values' | 'caption' | 'picture' | 'caveat' | 'note'
+>;
+
 export function sentenceOf({ sentence, values }: Pick<Finding, 'sentence' | 'values'>, lang: Lang): string {
   return sentence[lang].replace(/\{(\w+)\}/g, (whole, name: string) => values[name]?.[lang] ?? whole);
 }

@@ -1,26 +1,17 @@
 // The texts and sizes that every page, document and picture of a finding shares.
 import type { Lang } from '#kit/base/i18n.ts';
-import { formatNumber, roundedPercent } from '#kit/base/numbers.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+import type { Block } from '#kit/blocks/block.ts';
+import type { Unit } from '#kit/blocks/value.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { type Finding, type FindingPicture, inBoth, type PictureItem } from './finding.rules.ts';
-
-const dotsMax = 100;
-
-/** Beyond a hundred, a dot stands for a hundredth of the total. At least one is lit, and one is not unless all are. */
-export function dotsOf({ count, total }: { readonly count: number; readonly total: number }): {
-  lit: number;
-  all: number;
-} {
-  if (total <= dotsMax) return { lit: count, all: total };
-  return { lit: roundedPercent(count / total, 0), all: dotsMax };
-}
-
-export function dotsText(dots: { readonly count: number; readonly total: number }, lang: Lang): string {
-  const [count, total] = [formatNumber(dots.count, lang), formatNumber(dots.total, lang)];
-  const text = lang === 'fr' ? `${count} sur ${total}` : `${count} out of ${total}`;
-  if (dots.total <= dotsMax) return text;
-  return lang === 'fr' ? `${text} (un point pour 1\u00a0%)` : `${text} (one dot for 1%)`;
-}
+import {
+  type Finding,
+  type FindingPicture,
+  inBoth,
+  type PictureItem,
+  type ShownFinding,
+  sentenceOf,
+} from './finding.rules.ts';
 
 /** Its values, for a reader who does not get the picture. */
 export function itemsOf(picture: FindingPicture): readonly PictureItem[] {
@@ -37,7 +28,7 @@ export function itemsOf(picture: FindingPicture): readonly PictureItem[] {
 }
 
 /** The caption, after Totem's statement if the team wrote a title. */
-export function captionText({ statement, caption }: Finding, lang: Lang): string {
+export function captionText({ statement, caption }: ShownFinding, lang: Lang): string {
   return [statement?.[lang], caption[lang]].filter(Boolean).join('. ');
 }
 
@@ -54,4 +45,26 @@ export function datedSource({ note }: Pick<Finding, 'note'>, lang: Lang): string
 export function noteText({ note }: Pick<Finding, 'note'>, lang: Lang): string {
   const [perimeter, source] = lang === 'fr' ? ['Périmètre\u00a0:', 'Source\u00a0:'] : ['Area:', 'Source:'];
   return `${note.definition[lang]} ${perimeter} ${note.perimeter[lang]}. ${source} ${datedSource({ note }, lang)}.`;
+}
+
+export function findingUnit(picture: FindingPicture): Unit {
+  return (picture.kind !== 'dots' && picture.unit) || 'number';
+}
+
+export function findingBlock(finding: ShownFinding, lang: Lang): Block {
+  const { picture, caveat } = finding;
+  return {
+    kind: 'chart',
+    shape: picture.kind,
+    items: itemsOf(picture).map(({ label, value, text, note, isHighlighted = false }) => ({
+      label: label[lang],
+      value: { precision: 'stored', amount: value, unit: findingUnit(picture), text: text[lang] },
+      ...(note && { note: note[lang] }),
+      isHighlighted,
+    })),
+    title: sentenceOf(finding, lang),
+    caption: captionText(finding, lang),
+    ...(caveat && { caveat: caveat[lang] }),
+    note: noteText(finding, lang),
+  };
 }

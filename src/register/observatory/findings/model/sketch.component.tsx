@@ -1,11 +1,12 @@
 // A finding's picture as an svg element, for a document or a file. What is highlighted is in `currentColor`.
 import { cloneElement, type VNode } from 'preact';
 import type { Lang } from '#kit/base/i18n.ts';
+import { dotsOf, dotsText } from '#kit/blocks/dots.ts';
 import { folded, type SvgFile } from '#kit/http/svg-file.tsx';
 import { documentColours } from '#kit/pdf/document-colours.ts';
 import { handoutText } from '#kit/pdf/handout-text.ts';
 import type { Finding, FindingPicture, PictureItem } from './finding.rules.ts';
-import { captionText, dotsOf, dotsText } from './shown.rules.ts';
+import { captionText } from './shown.rules.ts';
 
 type Sketch = Pick<SvgFile, 'width' | 'height' | 'picture'>;
 
