@@ -112,6 +112,7 @@ CREATE TABLE evidence.correction (
   CHECK (reason <> '')
 );
 CREATE INDEX correction_listed_on ON evidence.correction (listed_on);
+CREATE INDEX correction_withdrawn ON evidence.correction (kind, record_id) WHERE action = 'withdrawn';
 CREATE TRIGGER competition_call AFTER INSERT ON evidence.correction FOR EACH ROW WHEN (new.kind = 'outreach/competition') EXECUTE FUNCTION outreach.check_competition_call();
 CREATE TRIGGER funnel_narrows AFTER INSERT ON evidence.correction FOR EACH ROW WHEN (new.kind = 'outreach/stage_count') EXECUTE FUNCTION outreach.check_funnel();
 CREATE TRIGGER only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON evidence.correction FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();

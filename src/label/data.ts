@@ -11,6 +11,7 @@ import { draftingData } from './candidature/drafting/data.ts';
 import { filingData } from './candidature/filing/data.ts';
 import { lettersData } from './candidature/letters/data.ts';
 import { openingData } from './candidature/opening/data.ts';
+import { planData } from './candidature/plan/data.ts';
 import { teamData } from './candidature/team/data.ts';
 import { territoriesData } from './candidature/territories/data.ts';
 import { externalData } from './elsewhere/external/data.ts';
@@ -34,6 +35,7 @@ export const labelData: readonly DataDeclaration[] = [
   candidaturesData,
   lettersData,
   dossierData,
+  planData,
   filingData,
   downloadsData,
   openingData,

@@ -19,8 +19,9 @@ export async function corrected<Row>(
 ): Promise<Row[]> {
   if (rows.length === 0) return [];
   const latest = await sql<{ id: string; action: string; content: StoredContent }>`
-    select record_id as id, action, content from evidence.latest_correction
-    where kind = ${kind} and record_id = any(${rows.map(idOf)}::text[])`.execute(db);
+    select id, action, content from unnest(${rows.map(idOf)}::text[]) as id, lateral (
+      select action, content from evidence.correction
+      where kind = ${kind} and record_id = id order by number desc limit 1) as latest`.execute(db);
   const byId = new Map(latest.rows.map((one) => [one.id, one]));
   return rows.flatMap((row) => {
     const correction = byId.get(idOf(row));
@@ -49,9 +50,9 @@ async function read({ db }: Reader, table: string, where: RawBuilder<unknown>): 
   return rows;
 }
 
-/** The corrections of one record, latest first. */
+/** The listed corrections of one record, latest first. */
 export function correctionsOf(ctx: Reader, kind: string, id: string): Promise<Correction[]> {
-  return read(ctx, 'correction', sql`kind = ${kind} and record_id = ${id}`);
+  return read(ctx, 'correction', sql`kind = ${kind} and record_id = ${id} and listed_on <> ''`);
 }
 
 /** The corrections that a page lists, latest first. */

@@ -9,7 +9,7 @@ export interface CorrectedRecord {
   readonly id: string;
   /** Names the record in lists of corrections. */
   readonly title: Said;
-  /** The page that lists its corrections. Whoever may open it reads their reasons. */
+  /** The page that lists its corrections. Whoever may open it reads their reasons. Blank for an edit of a draft, which none lists. */
   readonly listedOn: string;
 }
 

@@ -33,7 +33,8 @@ export async function addCorrection(tx: Tx, correction: NewCorrection): Promise<
       coalesce(latest.content, '{}') || ${storedContent(content ?? {})}::jsonb, ${JSON.stringify(former)}::jsonb, ${reason}::text,
       ${JSON.stringify(record.title)}::jsonb, ${record.listedOn}::text, ${formPath}::text, ${at}::timestamptz
     from (select) as one
-    left join evidence.latest_correction as latest on latest.kind = ${record.kind} and latest.record_id = ${record.id}
+    left join (select number, action, content from evidence.correction
+      where kind = ${record.kind} and record_id = ${record.id} order by number desc limit 1) as latest on true
     where (latest.action is not distinct from 'withdrawn') = ${action === 'restored'}::boolean
     returning number`.execute(tx);
   return rows.length > 0;

@@ -115,6 +115,7 @@ export const nouns: Phrases = {
   funding_call: ['un appel à projets', 'a funding call'],
   goal: ['un objectif', 'a goal'],
   governance: ['la gouvernance d’une candidature', 'an application’s governance'],
+  plan: ['le plan d’une candidature', 'an application’s plan'],
   group: ['un groupe d’élus', 'a political group'],
   'group-description': ['la description d’un groupe d’élus', 'a political group’s description'],
   history: ['un ancien historique des modifications', 'old change history'],

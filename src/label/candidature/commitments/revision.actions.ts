@@ -18,6 +18,8 @@ interface Revision {
   readonly draft: CommitmentDraft | null;
   /** Shown in the list of corrections. */
   readonly reason: string;
+  /** A change to a commitment that is neither filed nor published stays out of that list. */
+  readonly isUnlistedInDraft?: boolean;
   readonly at: Date;
   readonly addedBy: string;
 }
@@ -39,11 +41,12 @@ export async function reviseCommitment(tx: Tx, revision: Revision): Promise<void
     .select('slug')
     .where('id', '=', candidatureId)
     .executeTakeFirstOrThrow();
+  const stage = await commitmentStage(reader, candidatureId, stored);
   const record = {
     kind: commitmentRecordKind,
     id,
     title: { fr: stored.wording.fr, en: stored.wording.en ?? stored.wording.fr },
-    listedOn: correctionListOf(slug, await commitmentStage(reader, candidatureId, stored)),
+    listedOn: correctionListOf(slug, stage),
   };
   const formPath = `/candidatures/${slug}/dossier/engagements/${id}/correction`;
   const correction = { record, reason, formPath, at };
@@ -52,6 +55,7 @@ export async function reviseCommitment(tx: Tx, revision: Revision): Promise<void
   if (!draft || isUnchangedBy(draftOf(stored), draft)) return;
   await addCorrection(tx, {
     ...correction,
+    ...(revision.isUnlistedInDraft && stage === 'draft' && { record: { ...record, listedOn: '' } }),
     action: 'corrected',
     content: correctedColumns(stored, draft),
     former: formerTexts(stored, draft),
