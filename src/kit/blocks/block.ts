@@ -57,6 +57,13 @@ export interface Period {
   readonly tone?: number;
 }
 
+/** The axis of the whole block, in each part of one that was split. */
+export interface Scale {
+  readonly min: number;
+  readonly max: number;
+  readonly hasHighlight?: boolean;
+}
+
 export type BlockContent =
   | { readonly kind: 'figures'; readonly items: readonly Item[] }
   /** `columns` are dates, from the earliest. `dots` are a count, then its total. `parts` share one bar. */
@@ -64,10 +71,16 @@ export type BlockContent =
       readonly kind: 'chart';
       readonly shape: 'bars' | 'columns' | 'steps' | 'dots' | 'parts';
       readonly items: readonly Item[];
+      readonly scale?: Scale;
     }
   | { readonly kind: 'table'; readonly head: readonly string[]; readonly rows: readonly Row[] }
-  | { readonly kind: 'profiles'; readonly items: readonly Profile[]; readonly isRanked?: boolean }
-  | { readonly kind: 'timeline'; readonly items: readonly Period[] }
+  | {
+      readonly kind: 'profiles';
+      readonly items: readonly Profile[];
+      readonly isRanked?: boolean;
+      readonly firstRank?: number;
+    }
+  | { readonly kind: 'timeline'; readonly items: readonly Period[]; readonly scale?: Scale }
   /** A stored JPEG, or an SVG that Totem wrote. `items` stand beside it. */
   | {
       readonly kind: 'picture';

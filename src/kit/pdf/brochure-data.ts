@@ -1,8 +1,9 @@
 // What `brochure.typ` reads of a brochure's own blocks.
 
+import type { Element } from '../blocks/shapes.ts';
 import type { BrochureBlock, CompanySheet, Picture, Profile, Story } from './brochure.ts';
 import { barLengths, type PdfBar } from './pdf-document.ts';
-import type { DrawnSlide } from './slide-shapes.ts';
+import type { DrawnSlide } from './slide-layout.ts';
 
 type SetText = (text: string, limit?: number) => string;
 
@@ -84,15 +85,29 @@ export function brochureData(
 }
 
 /** What `slides.typ` reads. */
-export function slideData({ fill, shapes }: DrawnSlide, set: SetText): object {
+export function slideData({ fill, parts }: DrawnSlide, set: SetText): object {
+  const shapeData = (shape: Element): object[] => {
+    if (shape.kind === 'text') return [{ ...shape, text: set(shape.text, wordMax) }];
+    if (shape.kind === 'box') return [shape];
+    if (shape.kind === 'chart') return shape.shapes.flatMap(shapeData);
+    if (shape.kind === 'table')
+      return [
+        {
+          ...shape,
+          shapes: [],
+          rows: shape.rows.map((row) => ({ ...row, cells: row.cells.flatMap(shapeData) })),
+        },
+      ];
+    const { bytes, format, pixels, alt, ...area } = shape;
+    const svg = format === 'svg+xml' ? bytes.toString() : asSvg(bytes, format, pixels.width, pixels.height);
+    return [{ ...area, svg, isCropped: format === 'jpeg', alt: set(alt, Infinity).trim() }];
+  };
   return {
     fill,
-    shapes: shapes.map((shape) => {
-      if (shape.kind === 'text') return { ...shape, text: set(shape.text, wordMax) };
-      if (shape.kind !== 'image') return shape;
-      const { bytes, format, pixels, alt, ...area } = shape;
-      const svg = format === 'svg+xml' ? bytes.toString() : asSvg(bytes, format, pixels.width, pixels.height);
-      return { ...area, svg, isCropped: format === 'jpeg', alt: set(alt, Infinity).trim() };
-    }),
+    parts: parts.map(({ kind, alt, shapes }) => ({
+      kind,
+      alt: set(alt, Infinity).trim(),
+      shapes: shapes.flatMap(shapeData),
+    })),
   };
 }

@@ -3,7 +3,7 @@
 import type { Lang } from '../base/i18n.ts';
 import type { MarkdownReading } from '../formats/markdown-tree.ts';
 import type { PdfBar, PdfBlock, PdfDocument, PdfFact } from './pdf-document.ts';
-import type { DrawnSlide } from './slide-shapes.ts';
+import type { DrawnSlide } from './slide-layout.ts';
 
 /** A label with the number of its note, which a `notes` block must hold. */
 export interface Noted {

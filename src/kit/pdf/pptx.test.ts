@@ -39,7 +39,7 @@ const bars = [
 async function sampleParts() {
   const slides: Slide[] = [
     { kind: 'cover', title: 'Titre', lines: [], picture: null, source: '' },
-    { kind: 'chart', title: 'Fonds', isUpright: false, items: bars, unit: '€', source: '' },
+    { kind: 'chart', title: 'Fonds', isUpright: false, items: bars, source: '' },
     { kind: 'dots', title: 'Part', lit: 16, all: 67, value: '16', label: 'sur 67', source: '' },
     { kind: 'chart', title: 'Un seul', isUpright: true, items: bars.slice(1), source: '' },
   ];
@@ -53,7 +53,7 @@ test('a chart prints the texts that the PDF prints, over a workbook of its value
   const [chart, second] = partsNamed(parts, /charts\/chart\d+\.xml$/);
   assert.deepEqual(chart.match(/(?<=<a:t>)[^<]+/g), ['3,12 Md€', '850 k€']);
   assert.deepEqual(second.match(/(?<=<a:t>)[^<]+/g), ['850 k€']);
-  assert.deepEqual(chart.match(/(?<=<c:v>)[^<]+/g), ['Valeur (€)', 'Paris', 'Ici', '3120000000', '850000.5']);
+  assert.deepEqual(chart.match(/(?<=<c:v>)[^<]+/g), ['Valeur', 'Paris', 'Ici', '3120000000', '850000.5']);
   assert.doesNotMatch(chart, /multiLvl|c:lvl/);
   assert.match(partsNamed(parts, /sheet1\.xml$/)[0], /<v>3120000000<\/v>.*<v>850000\.5<\/v>/s);
   assert.match(partsNamed(parts, /table1\.xml$/)[0], / ref="A1:B3" /);

@@ -1,54 +1,104 @@
-// A deck for PowerPoint or Impress, in French. Its titles are placeholders, and its texts and charts can be edited.
+// A deck for PowerPoint or Impress. Its titles are placeholders, and its texts, tables and charts can be edited.
 import type library from 'pptxgenjs';
-import type { FileStore } from '../files/file-store.ts';
-import { xmlCharacters } from '../formats/xml.ts';
-import { decorationNames, repairedPptx } from './pptx-repairs.ts';
-import { barColours } from './slide-charts.ts';
-import { drawSlides, numberArea } from './slide-layout.ts';
+import type { Lang } from '../base/i18n.ts';
 import {
   type Area,
-  type ChartShape,
-  type DrawnSlide,
+  type ChartGroup,
+  type Element,
   type ImageShape,
   inks,
-  type Shape,
+  type TableGroup,
   type TextShape,
-} from './slide-shapes.ts';
+} from '../blocks/shapes.ts';
+import { joined } from '../blocks/text.ts';
+import type { FileStore } from '../files/file-store.ts';
+import { xmlCharacters } from '../formats/xml.ts';
+import { decorationNames, headedTableName, repairedPptx } from './pptx-repairs.ts';
+import { type DrawnSlide, drawSlides, numberArea } from './slide-layout.ts';
 import type { SlideDeck } from './slides.ts';
 
 /** Every computer has it, or one of the same widths. It is wider than the site's typeface, so it is set smaller. */
-const [fontFace, fontScale] = ['Arial', 0.92];
+const fontFace = 'Arial';
+const fontScale = 0.92;
 
 const hex = (colour: string): string => colour.slice(1).toUpperCase();
 const inches = ({ x, y, w, h }: Area): Area => ({ x: x / 72, y: y / 72, w: w / 72, h: h / 72 });
 
-function textStyle({ size, colour, isBold, align, valign }: TextShape): library.default.TextPropsOptions {
-  const fontSize = Math.round(2 * size * fontScale) / 2;
-  return { fontSize, color: hex(colour), bold: isBold, align, valign, margin: 0, lang: 'fr-FR' };
+const fontSizeOf = (size: number): number => Math.round(2 * size * fontScale) / 2;
+
+function textStyle({ size, colour, isBold, align, valign }: TextShape) {
+  return { fontSize: fontSizeOf(size), color: hex(colour), bold: isBold, align, valign, margin: 0 };
 }
 
-function addChart(slide: library.default.Slide, chart: ChartShape): void {
-  const values = chart.items.map(({ value }) => value ?? Number.NaN);
+/** A workbook holds euros, and a share as a fraction. */
+const unitFormats = {
+  cents: { divisor: 100, format: '#,##0\\ \\€', suffix: ' (€)' },
+  share: { divisor: 1, format: '0%', suffix: '' },
+  number: { divisor: 1, format: 'General', suffix: '' },
+} as const;
+
+function addChart(slide: library.default.Slide, chart: ChartGroup, alt: string, lang: Lang): void {
+  const { divisor, format, suffix } = unitFormats[chart.items[0]?.value.unit ?? 'number'];
+  const name = `${lang === 'fr' ? 'Valeur' : 'Value'}${suffix}`;
+  const isStacked = chart.shape === 'parts';
+  const values = chart.items.map(({ value }) =>
+    value.amount === null ? Number.NaN : value.amount / divisor,
+  );
   // The workbook would leave out a blank label, and shift the others.
-  const labels = chart.items.map(({ label }) => xmlCharacters(label).trim() || '?');
-  slide.addChart('bar', [{ name: chart.unit ? `Valeur (${chart.unit})` : 'Valeur', labels, values }], {
+  const labels = chart.items.map(({ label, note }) => xmlCharacters(joined(label, note)).trim() || '?');
+  const series = isStacked
+    ? labels.map((label, at) => ({ name: label, labels: [name], values: values.slice(at, at + 1) }))
+    : [{ name, labels, values }];
+  slide.addChart('bar', series, {
     ...inches(chart),
-    altText: xmlCharacters(chart.items.map(({ label, text }) => `${label}\u00a0: ${text}`).join('\u00a0; ')),
-    barDir: chart.isUpright ? 'col' : 'bar',
+    altText: xmlCharacters(alt.replaceAll('\n', lang === 'fr' ? '\u00a0; ' : '; ')),
+    barDir: chart.shape === 'columns' ? 'col' : 'bar',
     barGapWidthPct: 45,
-    chartColors: barColours(chart).map(hex),
+    chartColors: chart.items.map(({ colour }) => hex(colour)),
     // The first bar goes at the top. The library's types lack this value, which it writes as it is given.
-    catAxisOrientation: (chart.isUpright ? 'minMax' : 'maxMin') as 'minMax',
-    catAxisLabelFontSize: 16,
+    catAxisOrientation: (chart.shape === 'columns' ? 'minMax' : 'maxMin') as 'minMax',
+    catAxisLabelFontSize: Math.floor(0.85 * chart.size),
     catAxisLabelColor: hex(inks.text),
+    catAxisLabelPos: 'low',
     catAxisLineShow: false,
     valAxisHidden: true,
-    valAxisMinVal: 0,
+    valAxisMinVal: ((isStacked ? 1 : 1.25) * chart.scale.min) / divisor,
+    valAxisMaxVal: ((isStacked ? 1 : 1.25) * chart.scale.max) / divisor,
     valGridLine: { style: 'none' },
     showValue: true,
-    dataLabelPosition: 'outEnd',
-    dataLabelFontSize: 18,
-    dataLabelColor: hex(inks.text),
+    dataLabelFormatCode: format,
+    dataLabelFontSize: Math.floor(0.85 * chart.size),
+    dataLabelColor: hex(isStacked ? inks.white : inks.text),
+    ...(isStacked && {
+      barGrouping: 'stacked',
+      barGapWidthPct: 1,
+      catAxisHidden: true,
+      layout: { x: 0.001, y: 0.001, w: 0.998, h: 0.998 },
+    }),
+  });
+}
+
+function addTable(slide: library.default.Slide, table: TableGroup): void {
+  const none = { type: 'none' } as const;
+  const rows = table.rows.map(({ cells, rule }, rank) =>
+    cells.map((cell): library.default.TableCell => {
+      const above = table.rows[rank - 1]?.rule;
+      const side = (0.35 * cell.size) / 72;
+      return {
+        text: xmlCharacters(cell.text),
+        options: {
+          ...textStyle(cell),
+          margin: [0, side, 0, side],
+          border: [above ? { pt: 1, color: hex(above) } : none, none, { pt: 1, color: hex(rule) }, none],
+        },
+      };
+    }),
+  );
+  slide.addTable(rows, {
+    ...inches(table),
+    colW: table.widths.map((w) => w / 72),
+    rowH: table.rows.map(({ h }) => h / 72),
+    objectName: table.hasHead ? headedTableName : 'Tableau',
   });
 }
 
@@ -59,18 +109,23 @@ function addImage(slide: library.default.Slide, image: ImageShape): void {
     // With `sizing`, these give the picture's own proportions.
     w,
     h: (w * image.pixels.height) / image.pixels.width,
-    sizing: { type: 'cover', w, h },
+    sizing: { type: image.format === 'jpeg' ? 'cover' : 'contain', w, h },
     data: `image/${image.format};base64,${image.bytes.toString('base64')}`,
     altText: xmlCharacters(image.alt) || ' ',
     ...(image.alt === '' && { objectName: decorationNames.other }),
   });
 }
 
-function addShape(slide: library.default.Slide, shape: Shape): void {
-  if (shape.kind === 'chart') addChart(slide, shape);
+function addShape(slide: library.default.Slide, shape: Element, alt: string, lang: Lang): void {
+  if (shape.kind === 'chart') addChart(slide, shape, alt, lang);
+  else if (shape.kind === 'table') addTable(slide, shape);
   else if (shape.kind === 'image') addImage(slide, shape);
   else if (shape.kind === 'box') {
-    const options = { ...inches(shape), fill: { color: hex(shape.fill) }, rectRadius: shape.radius / 72 };
+    const color = hex(shape.fill);
+    const paint = shape.isDashed
+      ? { line: { color, width: 1, dashType: 'dash' as const } }
+      : { fill: { color } };
+    const options = { ...inches(shape), ...paint, rectRadius: shape.radius / 72 };
     const isDot = shape.w === shape.h && 2 * shape.radius >= shape.w;
     const objectName = decorationNames[isDot ? 'dot' : 'other'];
     slide.addShape(shape.radius > 0 ? 'roundRect' : 'rect', { ...options, objectName });
@@ -85,8 +140,11 @@ function addShape(slide: library.default.Slide, shape: Shape): void {
     });
 }
 
-function defineLayout(pptx: library.default, name: string, { fill, shapes }: DrawnSlide): void {
-  const titles = shapes.filter((shape) => shape.kind === 'text').filter(({ role }) => role === 'title');
+function defineLayout(pptx: library.default, name: string, { fill, parts }: DrawnSlide): void {
+  const titles = parts
+    .flatMap(({ shapes }) => shapes)
+    .filter((shape) => shape.kind === 'text')
+    .filter(({ role }) => role === 'title');
   pptx.defineSlideMaster({
     title: name,
     background: { color: hex(fill) },
@@ -124,6 +182,7 @@ export async function renderPptx(
     company: '',
   });
   pptx.theme = { headFontFace: fontFace, bodyFontFace: fontFace };
+  const lang = deck.lang ?? 'fr';
   const layouts = new Set<string>();
   const slides = await drawSlides(deck, store);
   for (const [at, drawn] of slides.entries()) {
@@ -131,9 +190,11 @@ export async function renderPptx(
     if (!layouts.has(masterName)) defineLayout(pptx, masterName, drawn);
     layouts.add(masterName);
     const slide = pptx.addSlide({ masterName });
-    for (const shape of drawn.shapes) addShape(slide, shape);
+    for (const { shapes, alt } of drawn.parts) for (const shape of shapes) addShape(slide, shape, alt, lang);
     slide.addNotes(xmlCharacters(notes[at] ?? ''));
   }
-  const charts = slides.flatMap(({ shapes }) => shapes.filter((shape) => shape.kind === 'chart'));
-  return repairedPptx((await pptx.write({ outputType: 'uint8array' })) as Uint8Array, charts);
+  const charts = slides.flatMap(({ parts }) =>
+    parts.flatMap(({ shapes }) => shapes.filter((one) => one.kind === 'chart')),
+  );
+  return repairedPptx((await pptx.write({ outputType: 'uint8array' })) as Uint8Array, charts, lang);
 }

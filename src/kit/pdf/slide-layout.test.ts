@@ -1,10 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
+import { heightOf, plainShapes } from '../blocks/shapes.ts';
 import type { FileStore } from '../files/file-store.ts';
-import { withChartsDrawn } from './slide-charts.ts';
-import { drawSlides } from './slide-layout.ts';
-import { heightOf, slideSize } from './slide-shapes.ts';
+import { drawSlides, slideSize } from './slide-layout.ts';
 import type { Slide, SlideDeck } from './slides.ts';
 import { renderSlides } from './slides-pdf.ts';
 
@@ -45,9 +44,8 @@ function olderDeck(filler: string): { deck: SlideDeck; count: number } {
 
 test('long texts are set smaller, and stay in their place on the slide', async () => {
   const { deck } = olderDeck(' un texte qui dure'.repeat(5));
-  for (const shape of (await drawSlides(deck, noFiles))
-    .map(withChartsDrawn)
-    .flatMap(({ shapes }) => shapes)) {
+  const parts = (await drawSlides(deck, noFiles)).flatMap((slide) => slide.parts);
+  for (const shape of plainShapes(parts.flatMap(({ shapes }) => shapes))) {
     assert.ok(shape.x + shape.w <= slideSize.w && shape.y + shape.h <= slideSize.h);
     if (shape.kind === 'text')
       assert.ok(heightOf(shape.text, shape.size, shape.w, shape.isBold) <= shape.h, shape.text);

@@ -1,6 +1,7 @@
 // Landscape pages to project. A deck is plain data, so that it can be stored, and drawn as pages, a PDF or a PPTX.
+import type { Lang } from '../base/i18n.ts';
+import type { Block } from '../blocks/block.ts';
 import type { ImageFile } from '../files/stored-image.ts';
-import type { PdfBar } from './pdf-document.ts';
 
 export interface SlideFigure {
   readonly value: string;
@@ -25,7 +26,10 @@ export interface SlideProfile extends SlideName {
   readonly figures?: readonly SlideFigure[];
 }
 
-export interface SlideBar extends PdfBar {
+export interface SlideBar {
+  readonly label: string;
+  readonly value: number | null;
+  readonly text: string;
   readonly isHighlighted?: boolean;
 }
 
@@ -45,6 +49,9 @@ type SlideContent =
       readonly picture: (ImageFile & { readonly alt: string }) | null;
     }
   | { readonly kind: 'points'; readonly items: readonly string[] }
+  /** The slide's title replaces the block's. `second` stands under it. */
+  | { readonly kind: 'block'; readonly block: Block; readonly second?: Block }
+  // The kinds below are only in decks that earlier releases sent. `former-slides.ts` reads them as blocks.
   /** What the audience is asked to decide, with the cost of each item. `lead` and `total` may be blank. */
   | {
       readonly kind: 'request';
@@ -69,7 +76,7 @@ type SlideContent =
   /** Only in decks that were sent before release 0.11. The map is an SVG that Totem wrote. */
   | {
       readonly kind: 'bars';
-      readonly bars: readonly PdfBar[];
+      readonly bars: readonly SlideBar[];
       readonly map: { readonly svg: string; readonly alt: string } | null;
     }
   /** Likewise. */
@@ -77,9 +84,11 @@ type SlideContent =
 
 export type Slide = SlideContent & {
   readonly title: string;
-  /** What must be read with the picture. */
+  /** In a panel under the picture. */
   readonly remark?: string;
-  /** Of its figures. It is not drawn on the slide: a PDF gives it on its last pages. */
+  /** Kept for questions, after the end. It has a grey band and smaller type. */
+  readonly isAnnex?: boolean;
+  /** Of its figures. It is not drawn on the slide: a PDF gives it on its last pages. By default, the block's note. */
   readonly definition?: string;
   /** Small print at the foot. It may be blank. */
   readonly source: string;
@@ -88,41 +97,10 @@ export type Slide = SlideContent & {
 export type SlideOf<Kind extends Slide['kind']> = Extract<Slide, { kind: Kind }>;
 
 export interface SlideDeck {
+  /** French by default. */
+  readonly lang?: Lang;
   readonly title: string;
   readonly footer: string;
   readonly colour: string | null;
   readonly slides: readonly Slide[];
-}
-
-const joined = (...parts: readonly (string | undefined)[]): string => parts.filter(Boolean).join(' · ');
-const counted = ({ value, label }: SlideFigure): string => `${value} ${label}`;
-
-/** What a slide's picture says, as lines of text. */
-export function slideLines(slide: Slide): readonly string[] {
-  switch (slide.kind) {
-    case 'cover':
-      return [...slide.lines, slide.picture?.alt ?? ''];
-    case 'points':
-      return slide.items;
-    case 'request':
-      return [slide.lead, ...slide.items.map((item, at) => joined(item, slide.costs?.[at])), slide.total];
-    case 'figures':
-      return slide.items.map((one) => joined(counted(one), one.note));
-    case 'chart':
-      return slide.items.map((one) => joined(one.label, one.text));
-    case 'bars':
-      return [slide.map?.alt ?? '', ...slide.bars.map((one) => joined(one.label, one.text))];
-    case 'dots':
-      return [counted(slide)];
-    case 'bands':
-      return slide.items.map((one) => joined(one.label, one.note, ...one.names.map(({ name }) => name)));
-    case 'profiles':
-      return slide.items.map((one) =>
-        joined(one.name, one.detail, one.text, ...(one.figures ?? []).map(counted)),
-      );
-    case 'wall':
-      return slide.items.map((one) => one.name);
-    case 'names':
-      return [counted(slide), ...slide.items];
-  }
 }

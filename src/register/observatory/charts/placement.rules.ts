@@ -1,4 +1,4 @@
-import { nameWidth } from '#kit/pdf/name-width.ts';
+import { nameWidth } from '#kit/blocks/name-width.ts';
 
 export interface PlacedLabel {
   readonly key: string;

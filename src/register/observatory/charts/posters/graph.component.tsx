@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
-import { nameWidth } from '#kit/pdf/name-width.ts';
+import { nameWidth } from '#kit/blocks/name-width.ts';
 import { kinds, type RelationType, relationTypes } from '#register/actors/core/vocabulary.rules.ts';
 import type { GraphView } from '../graph.queries.ts';
 import type { ActorGraph, Hub } from '../graph.rules.ts';

@@ -1,6 +1,6 @@
 // Where a band's boxes stand, and the names in each: on a grid of columns and rows.
 import { memoize } from '#kit/base/memoize.ts';
-import { nameWidth } from '#kit/pdf/name-width.ts';
+import { nameWidth } from '#kit/blocks/name-width.ts';
 
 export const sizes = { column: 110, row: 27, head: 33, padding: 10, gap: 8, icon: 24, text: 13 } as const;
 
