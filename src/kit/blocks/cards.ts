@@ -6,6 +6,7 @@ import {
   box,
   type Drawing,
   type DrawingStyle,
+  heightOf,
   type ImageShape,
   inGrid,
   inks,
@@ -81,19 +82,31 @@ function pixelsOf(bytes: Buffer): { width: number; height: number } {
 
 const hasMark = (one: Profile): boolean => Boolean(one.image ?? one.initials);
 
-/** The mark, above the name. */
-function badge(one: Profile, cell: Area, style: DrawingStyle): Drawing {
+/** A person: the mark above the name. */
+function portrait(one: Profile, cell: Area, style: DrawingStyle): Drawing {
   const { size } = style;
-  const side = (one.detail ? 4 : 3) * size;
+  const side = 4 * size;
   const texts = stacked(
     [
-      [one.name, one.detail ? size : 0.85 * size, { isBold: Boolean(one.detail), align: 'center' }],
-      [one.detail, 0.9 * size, { ...soft, align: 'center' }],
+      [one.name, size, { ...bold, align: 'center' }],
+      [[one.detail, one.text].filter(Boolean).join('\n'), 0.9 * size, { ...soft, align: 'center' }],
     ],
     { ...cell, y: cell.y + side + 0.3 * size },
   );
   const square = { x: cell.x + (cell.w - side) / 2, y: cell.y, w: side, h: side };
   return { height: side + 0.3 * size + texts.height, shapes: [...mark(one, square, style), ...texts.shapes] };
+}
+
+/** A name alone, beside its mark. */
+function named(one: Profile, cell: Area, style: DrawingStyle): Drawing {
+  const { size } = style;
+  const side = 2.4 * size;
+  const name = written(one.name, { ...cell, x: cell.x + 2.9 * size, w: cell.w - 2.9 * size }, size);
+  const square = { x: cell.x, y: cell.y + (cell.h - side) / 2, w: side, h: side };
+  return {
+    height: Math.max(side, heightOf(one.name, size, name.w)),
+    shapes: [...mark(one, square, style), name],
+  };
 }
 
 /** With a mark, it has a background. Without one, it has a stripe, and its facts have the background. */
@@ -123,7 +136,7 @@ function card(one: Profile, cell: Area, style: DrawingStyle): Drawing {
     stacked(
       [
         [fact.label, 0.85 * size, soft],
-        [fact.text, 0.95 * size, bold],
+        [fact.text, (side ? 1.15 : 0.95) * size, bold],
       ],
       place,
     ),
@@ -149,14 +162,13 @@ export function profiles(block: BlockOf<'profiles'>, area: Area, style: DrawingS
     name: isRanked ? `${firstRank + at}. ${one.name}` : one.name,
     detail: joined(one.badge, one.detail),
   }));
-  if (items.every((one) => hasMark(one) && !one.text && !one.facts?.length)) {
-    const width = items.some((one) => one.detail) ? 9 : 7;
-    return inGrid(items, area, area.w / (width * size), 0.7 * size, (one, cell) => badge(one, cell, style));
+  const grid = (width: number, draw: typeof card): Drawing =>
+    inGrid(items, area, area.w / (width * size), 0.7 * size, (one, cell) => draw(one, cell, style));
+  if (items.every((one) => hasMark(one) && !one.facts?.length)) {
+    if (items.every((one) => !one.detail && !one.text)) return grid(12, named);
+    if (items.every((one) => one.tone === undefined)) return grid(9, portrait);
   }
-  const isWide = items.some((one) => !hasMark(one) && (one.text || one.facts?.length));
-  return inGrid(items, area, area.w / ((isWide ? 30 : 14) * size), 0.7 * size, (one, cell) =>
-    card(one, cell, style),
-  );
+  return grid(items.some((one) => !hasMark(one) && (one.text || one.facts?.length)) ? 30 : 14, card);
 }
 
 function imageOf(

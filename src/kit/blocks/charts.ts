@@ -68,14 +68,17 @@ export function bars(chart: Chart, area: Area, style: DrawingStyle): Drawing {
     ),
   );
   const left = area.x + labelWidth + size;
+  // A few bars on a slide are thicker.
+  const spare = Number.isFinite(area.h) ? area.h / items.length - 0.5 * size : 0;
+  const thickness = Math.max(1.5 * size, Math.min(2.4 * size, spare));
   const { height, shapes } = inGrid(items, area, 1, 0.45 * size, (item, row) => {
     const label = joined(item.label, item.note);
     const isBold = item.isHighlighted ?? false;
     const [start, w] = span(item, scale, area.w - labelWidth - textWidth - 1.5 * size);
-    const bar = { x: left + start, y: row.y + row.h / 2 - 0.65 * size, w, h: 1.3 * size };
+    const bar = { x: left + start, y: row.y + row.h / 2 - 0.43 * thickness, w, h: 0.86 * thickness };
     return {
       height: Math.max(
-        1.5 * size,
+        thickness,
         heightOf(label, size, labelWidth, isBold),
         heightOf(item.text, size, textWidth, isBold),
       ),

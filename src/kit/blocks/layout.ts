@@ -37,7 +37,7 @@ function table(block: BlockOf<'table'>, area: Area, { lang, size }: DrawingStyle
       texts.flatMap((text) => (isNumeric[at] && text !== head[at] ? text : text.split(' '))),
     ),
   );
-  const wanted = widthsOf(columns).map((width, at) => width - (least[at] ?? 0) + (at === 0 ? size : 0.1));
+  const wanted = widthsOf(columns).map((width, at) => width - (least[at] ?? 0) + (at === 0 ? 4 : 1) * size);
   const sum = (widths: readonly number[]): number => widths.reduce((total, one) => total + one, 0);
   const spare = area.w - sum(least);
   const widths = least.map(

@@ -11,7 +11,9 @@ function textElements(shape: TextShape): Xml[] {
   const top = y + (h - lines.length * size * lineHeight) * { top: 0, middle: 0.5, bottom: 1 }[valign];
   const left = rounded(x + w * { left: 0, center: 0.5, right: 1 }[align]);
   const anchor = { left: 'start', center: 'middle', right: 'end' }[align];
-  const style = `font-size:${rounded(size)}px;font-weight:${isBold ? 700 : 400};text-anchor:${anchor};fill:${colour}`;
+  // Where the site's typeface is missing, a browser scales its own to the same width.
+  const weight = isBold ? '700;font-size-adjust:ch-width 0.528' : '400;font-size-adjust:ch-width 0.497';
+  const style = `font-size:${rounded(size)}px;font-weight:${weight};text-anchor:${anchor};fill:${colour}`;
   return lines.map((line, at) =>
     xml('text', { x: left, y: rounded(top + size * (0.93 + at * lineHeight)), style }, line),
   );

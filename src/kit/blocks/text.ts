@@ -26,9 +26,9 @@ export function cellText(cell: Cell, lang: Lang): string {
   return typeof cell === 'string' ? cell : cell === null ? '–' : valueText(cell, lang, 'full');
 }
 
-/** « 16 sur 67 ». An unknown or stored count has its own words. */
+/** « 16 sur 67 ». An unknown count, or one that was stored without its unit, has its own words. */
 export function dotsLegend({ items: [count, total] }: BlockOf<'chart'>, lang: Lang): string {
-  if (count?.value.precision === 'exact' && total?.value.precision === 'exact')
+  if (count?.value.unit && count.value.amount !== null && total?.value.amount)
     return dotsText({ count: count.value.amount, total: total.value.amount }, lang);
   return joined(...[count, total].map((one) => one && `${itemText(one, lang)} ${one.label}`.trim()));
 }
@@ -103,6 +103,7 @@ export function blockTable(block: Block, lang: Lang): TextTable {
 
 /** One line for each row of `blockTable`, after a picture's description. */
 export function blockLines(block: Block, lang: Lang): string[] {
+  if (block.kind === 'chart' && block.shape === 'dots') return [dotsLegend(block, lang)];
   const { head, rows } = blockTable(block, lang);
   const lines = rows.map(({ cells: [first = '', ...others] }) =>
     labelled(first, joined(...others.map((text, at) => text && [head[at + 1], text].join(' ').trim())), lang),

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { XmlDocument } from 'libxml2-wasm';
 import { pptxParts, pptxText } from '../../../test/harness/pptx-text.ts';
+import { sampleBlocks } from '../../../test/harness/sample-blocks.ts';
 import { hasSchemaOrSkip } from '../../../test/harness/schemas.ts';
 import { xsdFaults } from '../../../test/harness/xml-validator.ts';
 import type { FileStore } from '../files/file-store.ts';
@@ -31,33 +32,49 @@ test('typed texts stay texts, in the slides, the notes and the charts’ workboo
     assert.match(part(slide), /type="title".*?<a:t>=1\+1 &lt;&amp;&gt;/s);
 });
 
-const bars = [
-  { label: 'Paris', value: 3_120_000_000, text: '3,12 Md€' },
-  { label: 'Ici', value: 850_000.5, text: '850 k€', isHighlighted: true },
-];
+let sample: Promise<Map<string, string>> | undefined;
 
-async function sampleParts() {
+function sampleParts(): Promise<Map<string, string>> {
+  const { bars, dots, parts, table, ...others } = sampleBlocks;
   const slides: Slide[] = [
     { kind: 'cover', title: 'Titre', lines: [], picture: null, source: '' },
-    { kind: 'chart', title: 'Fonds', isUpright: false, items: bars, source: '' },
-    { kind: 'dots', title: 'Part', lit: 16, all: 67, value: '16', label: 'sur 67', source: '' },
-    { kind: 'chart', title: 'Un seul', isUpright: true, items: bars.slice(1), source: '' },
+    ...[bars, dots, parts, table, ...Object.values(others)].map(
+      (block): Slide => ({ kind: 'block', title: block.title, block, source: '' }),
+    ),
   ];
-  return new Map(pptxParts(await renderPptx({ title: 'T', footer: '', colour: null, slides }, [], noFiles)));
+  sample ??= renderPptx({ title: 'T', footer: '', colour: null, slides }, [], noFiles).then(
+    (file) => new Map(pptxParts(file)),
+  );
+  return sample;
 }
 
 const partsNamed = (parts, names) => [...parts].flatMap(([name, xml]) => (names.test(name) ? xml : []));
 
 test('a chart prints the texts that the PDF prints, over a workbook of its values', async () => {
   const parts = await sampleParts();
-  const [chart, second] = partsNamed(parts, /charts\/chart\d+\.xml$/);
-  assert.deepEqual(chart.match(/(?<=<a:t>)[^<]+/g), ['3,12 Md€', '850 k€']);
-  assert.deepEqual(second.match(/(?<=<a:t>)[^<]+/g), ['850 k€']);
-  assert.deepEqual(chart.match(/(?<=<c:v>)[^<]+/g), ['Valeur', 'Paris', 'Ici', '3120000000', '850000.5']);
+  const [chart, stacked] = partsNamed(parts, /charts\/chart\d+\.xml$/).map((xml) => xml.replace(/\s/g, ' '));
+  assert.deepEqual(chart.match(/(?<=<a:t>)[^<]+/g), ['3,12 Md€', 'au moins 850 M€', 'non connu', '-400 M€']);
+  assert.deepEqual(stacked.match(/(?<=<a:t>)[^<]+/g), ['1,4 M€', '700 k€']);
+  assert.equal(stacked.match(/<a:noFill\/><a:ln w="12700">/g).length, 1);
+  assert.equal(
+    chart.match(/(?<=<c:v>)[^<]+/g).join('|'),
+    'Valeur (€)|Paris|Grenoble|Rennes · non connu|Nantes|3120000000|850000000|-400000000',
+  );
+  assert.match(chart, /formatCode="#,##0\\ \\€"/);
   assert.doesNotMatch(chart, /multiLvl|c:lvl/);
-  assert.match(partsNamed(parts, /sheet1\.xml$/)[0], /<v>3120000000<\/v>.*<v>850000\.5<\/v>/s);
-  assert.match(partsNamed(parts, /table1\.xml$/)[0], / ref="A1:B3" /);
-  assert.match(parts.get('ppt/slides/slide2.xml'), /descr="Paris\s: 3,12 Md€\s; Ici\s: 850 k€"/);
+  const [sheet] = partsNamed(parts, /sheet1\.xml$/);
+  assert.match(sheet, /<v>3120000000<\/v>.*<v>850000000<\/v>.*<c r="B4"><\/c>/s);
+  assert.match(partsNamed(parts, /table1\.xml$/)[0], / ref="A1:B5" /);
+  assert.match(
+    parts.get('ppt/slides/slide2.xml'),
+    /descr="Paris\s: 3,12\sMd€\s; Grenoble\s: au moins 850\sM€/,
+  );
+});
+
+test('a table is a table, with its heading row', async () => {
+  const slide = (await sampleParts()).get('ppt/slides/slide5.xml');
+  assert.match(slide, /<a:tblPr firstRow="1"/);
+  assert.equal(slide.match(/<a:tr /g).length, 4);
 });
 
 test('every declared part exists, a slide’s ids differ, and dots are one decoration', async () => {

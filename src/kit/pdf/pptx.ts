@@ -41,11 +41,17 @@ function addChart(slide: library.default.Slide, chart: ChartGroup, alt: string, 
   const { divisor, format, suffix } = unitFormats[chart.items[0]?.value.unit ?? 'number'];
   const name = `${lang === 'fr' ? 'Valeur' : 'Value'}${suffix}`;
   const isStacked = chart.shape === 'parts';
-  const values = chart.items.map(({ value }) =>
-    value.amount === null ? Number.NaN : value.amount / divisor,
+  const values = chart.items.map(({ value: { amount } }) =>
+    amount === null || (isStacked && amount < 0) ? Number.NaN : amount / divisor,
   );
-  // The workbook would leave out a blank label, and shift the others.
-  const labels = chart.items.map(({ label, note }) => xmlCharacters(joined(label, note)).trim() || '?');
+  // An empty cell has no label on its bar. The workbook would leave out a blank name, and shift the others.
+  const labels = chart.items.map(
+    ({ label, note, value, text }) =>
+      xmlCharacters(joined(label, note, value.amount === null ? text : '')).trim() || '?',
+  );
+  const { min, max } = chart.scale;
+  // The axis follows edited values, unless it is shared with other slides.
+  const isShared = chart.items.every(({ value }) => (value.amount ?? 0) < max);
   const series = isStacked
     ? labels.map((label, at) => ({ name: label, labels: [name], values: values.slice(at, at + 1) }))
     : [{ name, labels, values }];
@@ -62,15 +68,15 @@ function addChart(slide: library.default.Slide, chart: ChartGroup, alt: string, 
     catAxisLabelPos: 'low',
     catAxisLineShow: false,
     valAxisHidden: true,
-    valAxisMinVal: ((isStacked ? 1 : 1.25) * chart.scale.min) / divisor,
-    valAxisMaxVal: ((isStacked ? 1 : 1.25) * chart.scale.max) / divisor,
+    valAxisMinVal: min < 0 ? (min - 0.25 * (max - min)) / divisor : 0,
+    ...(isShared && !isStacked && { valAxisMaxVal: (1.2 * max) / divisor }),
     valGridLine: { style: 'none' },
     showValue: true,
     dataLabelFormatCode: format,
     dataLabelFontSize: Math.floor(0.85 * chart.size),
     dataLabelColor: hex(isStacked ? inks.white : inks.text),
     ...(isStacked && {
-      barGrouping: 'stacked',
+      barGrouping: 'percentStacked',
       barGapWidthPct: 1,
       catAxisHidden: true,
       layout: { x: 0.001, y: 0.001, w: 0.998, h: 0.998 },

@@ -41,6 +41,9 @@
     let shapes = for it in part.shapes { slide-shape(it, rank == 0) }
     if part.kind in ("chart", "timeline") and part.alt != "" {
       place(top + left, figure(alt: part.alt, numbering: none, block(width: 960pt, height: 540pt, shapes)))
+    } else if part.kind == "points" {
+      for it in part.shapes.filter(it => it.kind == "box") { slide-shape(it, false) }
+      list(marker: [], body-indent: 0pt, indent: 0pt, spacing: 0pt, ..part.shapes.filter(it => it.kind == "text").map(it => block(height: 0pt, slide-shape(it, false))))
     } else { shapes }
   })
 }

@@ -79,7 +79,7 @@ export async function keptFindingBlock(ctx: Ctx, id: string): Promise<DirectoryB
   const finding = await keptFinding(ctx, id.slice(findingPrefix.length));
   if (!finding) return null;
   const svgIn = (lang: Lang): string =>
-    bareSvg({ lang, title: sentenceOf(finding, lang), ...findingSketch(finding.picture, lang) });
+    bareSvg({ lang, title: sentenceOf(finding, lang), ...findingSketch(finding, lang) });
   return {
     ...findingChart(finding, civilDay(ctx.now())),
     kind: 'map',
