@@ -173,7 +173,7 @@ export function profiles(block: BlockOf<'profiles'>, area: Area, style: DrawingS
 
 function imageOf(
   { image }: BlockOf<'picture'>,
-  { files }: DrawingStyle,
+  { files, deep }: DrawingStyle,
 ): Pick<ImageShape, 'bytes' | 'format' | 'pixels'> | undefined {
   if (!('svg' in image)) {
     const bytes = files.get(image.sha256);
@@ -182,7 +182,8 @@ function imageOf(
     );
   }
   const [, width = 4, height = 3] = /viewBox="\S+ \S+ ([\d.]+) ([\d.]+)"/.exec(image.svg)?.map(Number) ?? [];
-  return { bytes: Buffer.from(image.svg), format: 'svg+xml', pixels: { width, height } } as const;
+  const bytes = Buffer.from(image.svg.replaceAll('fill="currentColor"', `fill="${deep}"`));
+  return { bytes, format: 'svg+xml', pixels: { width, height } } as const;
 }
 
 /** A photograph has figures beside it, and a map has bars. */

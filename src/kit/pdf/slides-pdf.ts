@@ -1,9 +1,8 @@
 import type { FileStore } from '../files/file-store.ts';
 import type { Brochure } from './brochure.ts';
-import { currentSlide } from './former-slides.ts';
 import { renderHandout } from './handout.ts';
 import { drawSlides } from './slide-layout.ts';
-import type { Slide, SlideDeck } from './slides.ts';
+import { definitionOf, type Slide, type SlideDeck } from './slides.ts';
 
 const definitionsOnPage = 5;
 
@@ -14,8 +13,8 @@ const definitionWords = {
 
 function definitionPages({ slides, lang = 'fr' }: SlideDeck): Slide[] {
   const words = definitionWords[lang];
-  const texts = slides.map(currentSlide).flatMap((slide, at) => {
-    const definition = slide.definition ?? (slide.kind === 'block' && slide.block.note);
+  const texts = slides.flatMap((slide, at) => {
+    const definition = definitionOf(slide);
     return definition ? `${words.slide} ${at + 1}. ${definition}` : [];
   });
   const pages = Map.groupBy(texts, (_, at) => Math.floor(at / definitionsOnPage));

@@ -104,3 +104,8 @@ export interface SlideDeck {
   readonly colour: string | null;
   readonly slides: readonly Slide[];
 }
+
+export function definitionOf(slide: Slide): string {
+  const notes = slide.kind === 'block' ? [slide.block.note, slide.second?.note] : [];
+  return slide.definition ?? notes.filter(Boolean).join(' ');
+}

@@ -6,7 +6,7 @@ import { shapesMarkup } from '../../blocks/svg.ts';
 import { blockLines } from '../../blocks/text.ts';
 import { currentSlide } from '../../pdf/former-slides.ts';
 import { type DrawnSlide, slideSize } from '../../pdf/slide-layout.ts';
-import type { Slide } from '../../pdf/slides.ts';
+import { definitionOf, type Slide } from '../../pdf/slides.ts';
 
 /** Screen readers skip it: give them the slide's title and `SlideText`. */
 export function SlidePicture({ drawn }: { readonly drawn: DrawnSlide }): VNode {
@@ -35,15 +35,15 @@ export function SlideText({
   const lines =
     slide.kind === 'block'
       ? [slide.block, slide.second].flatMap((one) =>
-          one ? [one.caption, one.caveat, ...blockLines(one, lang), one.note] : [],
+          one ? [one.caption, one.caveat, ...blockLines(one, lang)] : [],
         )
       : slide.kind === 'cover'
         ? [...slide.lines, slide.picture?.alt]
         : slide.items;
   return (
     <>
-      {[...new Set([...lines, slide.remark, slide.definition, slide.source])].filter(Boolean).map((line) => (
-        <p key={line}>{line}</p>
+      {[...lines, slide.remark, definitionOf(slide), slide.source].filter(Boolean).map((line, at) => (
+        <p key={at}>{line}</p>
       ))}
     </>
   );
