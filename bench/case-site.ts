@@ -100,8 +100,8 @@ export async function fillTwentySlides(lead: Visitor, dossier: string): Promise<
     actors: { slug: string; name: string }[];
   };
   const talk = `${dossier}/dossier/presentation`;
-  const { text } = await lead.get(talk);
-  for (const { slug } of actors.filter(({ name }) => text.includes(` · ${name}`))) {
+  const { text } = await lead.post(talk, { slide: 'champions', way: 'restore', once: 'champions' });
+  for (const { slug } of actors.filter(({ name }) => text.includes(name))) {
     const body = new FormData();
     body.set('files', await photograph());
     assert.equal((await lead.raw(`/acteurs/${slug}/logo`, { method: 'POST', body })).status, 303);

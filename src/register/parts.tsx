@@ -19,7 +19,7 @@ export { plainCounts } from './directory/case/counts.component.ts';
 export { type OpeningFigure, openingFigures } from './directory/case/figures.component.ts';
 export { directoryBlock, directoryBlockChoices } from './directory/data-blocks/blocks.component.ts';
 export { findingChart, whyNoFinding } from './directory/data-blocks/finding.component.ts';
-export { type Leaders, readLeaders, readRanking } from './directory/data-blocks/leaders.component.ts';
+export { readRanking } from './directory/data-blocks/leaders.component.ts';
 export { pictureSection } from './directory/data-blocks/section.component.tsx';
 export { companyHistory } from './directory/panel/company-history.component.ts';
 export type { HistorySource } from './directory/panel/record.component.ts';

@@ -166,7 +166,7 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
       label: { fr: 'Voir la présentation', en: 'See the talk' },
       text: {
         fr: 'Voici votre présentation au conseil, tirée des constats et du dossier. Elle se télécharge pour PowerPoint.',
-        en: 'This is your talk to the council, drawn from the findings and the application. It is in French, except where it quotes your English answers. It downloads for PowerPoint.',
+        en: 'This is your talk to the council, drawn from the findings and the application. It is in French, and can be had in English. It downloads for PowerPoint.',
       },
     },
   },

@@ -38,6 +38,8 @@ export interface Profile {
   /** The rank of its colour. */
   readonly tone?: number;
   readonly detail?: string;
+  /** `detail` is a person's name, which a stored copy shows only while they agree. */
+  readonly isPerson?: boolean;
   /** A word beside the name, such as « Nouveau ». */
   readonly badge?: string;
   readonly text?: string;

@@ -90,6 +90,10 @@ export type Slide = SlideContent & {
   readonly isAnnex?: boolean;
   /** Of its figures. It is not drawn on the slide: a PDF gives it on its last pages. By default, the block's note. */
   readonly definition?: string;
+  /** In a deck that was sent, the clerk's articles replace a `request`, and the names on the others can be withdrawn. */
+  readonly role?: 'request' | 'supporters' | 'companies';
+  /** Its source names the day on which the data was read. */
+  readonly isCounted?: boolean;
   /** Small print at the foot. It may be blank. */
   readonly source: string;
 };

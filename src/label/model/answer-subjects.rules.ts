@@ -16,9 +16,9 @@ const subjects = [
   ['project', /projet|strategie|(?<!principes du )programm|batiment|achat|experiment|lieux/],
 ] as const;
 
-export type Subject = (typeof subjects)[number][0];
+type Subject = (typeof subjects)[number][0];
 
-export interface AnswerOnSubjects {
+interface AnswerOnSubjects {
   readonly heading: string;
   /** The likeliest first. */
   readonly subjects: readonly Subject[];
@@ -27,7 +27,7 @@ export interface AnswerOnSubjects {
 }
 
 /** The answers that are written, in the call's order. */
-export function answersOnSubjects(call: CallContent, answers: Frozen['answers']): AnswerOnSubjects[] {
+function answersOnSubjects(call: CallContent, answers: Frozen['answers']): AnswerOnSubjects[] {
   const about = (words: string): Subject[] =>
     subjects.filter(([, one]) => one.test(foldedText(words).replaceAll('-', ' '))).map(([name]) => name);
   return call.criteria.flatMap((criterion) =>
@@ -46,31 +46,31 @@ export function answersOnSubjects(call: CallContent, answers: Frozen['answers'])
 }
 
 /** The parts of the first answer on a subject. */
-export function partsOn(answers: readonly AnswerOnSubjects[], ...wanted: readonly Subject[]): RichPart[] {
+function partsOn(answers: readonly AnswerOnSubjects[], ...wanted: readonly Subject[]): RichPart[] {
   const { text = '', rich } = answers.find(({ subjects: [first] }) => first && wanted.includes(first)) ?? {};
   return rich ? richParts(rich.text) : [{ kind: 'text', source: text }];
 }
 
-export function nodesOf(parts: readonly RichPart[]): MarkdownNode[] {
+function nodesOf(parts: readonly RichPart[]): MarkdownNode[] {
   return parts.flatMap((part) => (part.kind === 'text' ? markdownTree(part.source) : []));
 }
 
 /** A list's items are on their own lines. */
-export function textOf(node: MarkdownNode): string {
+function textOf(node: MarkdownNode): string {
   if (node.kind !== 'list') return withoutLiteralMarks(node.runs.map((run) => run.text).join(''));
   const mark = (at: number): string => (node.start === null ? '–' : `${node.start + at}.`);
   return node.items.map((item, at) => `${mark(at)} ${item.map(textOf).join('\n')}`).join('\n');
 }
 
 /** Its paragraphs, without its headings, lists, tables and data. */
-export function proseOn(answers: readonly AnswerOnSubjects[], ...wanted: readonly Subject[]): string[] {
+function proseOn(answers: readonly AnswerOnSubjects[], ...wanted: readonly Subject[]): string[] {
   return nodesOf(partsOn(answers, ...wanted))
     .filter(({ kind }) => kind === 'paragraph')
     .map(textOf);
 }
 
 /** Whole sentences: one that only introduces a list is left out. A number such as « 2014. » stays with the sentence that it opens. */
-export function sentencesOf(paragraph: string): string[] {
+function sentencesOf(paragraph: string): string[] {
   return paragraph
     .replace(/[ \n]+/g, ' ')
     .split(/(?<=(?<!(?<!\p{L})(?:\p{Lu}|Mme|MM|Dr|Pr|St|cf|ex))[.!?])(?<!(?:^|[.!?:] )\d+\.) (?=\p{Lu})/u)

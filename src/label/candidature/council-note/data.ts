@@ -18,6 +18,14 @@ export const councilNoteData: DataDeclaration = {
     'label.talk': {
       plain: 'candidature_id',
       text: 'slides',
+      files: {
+        key: 'candidature_id',
+        hashes: [`jsonb_path_query(slides, 'strict $.**.sha256') #>> '{}'`],
+        name: {
+          fr: ['image d’une présentation', 'images de présentations'],
+          en: ['picture of a talk', 'pictures of talks'],
+        },
+      },
     },
   },
 };

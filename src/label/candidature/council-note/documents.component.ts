@@ -14,6 +14,8 @@ import type { CommitmentDraft } from '../commitments/commitment-form.rules.ts';
 import { PrintedFigures } from '../downloads/figures.component.ts';
 import { quotedNumbers } from './changes.rules.ts';
 import type { NoteFacts } from './facts.queries.ts';
+import { actionTables, financingBlocks, financingTable, tableLines } from './financing.component.ts';
+import { councilPlan, councilYearsText } from './financing.rules.ts';
 import { isUnanswered } from './owners.rules.ts';
 import { type NoteContent, rowOf, type SentNote, type Snapshot } from './rules.ts';
 import { receivedText, supportText } from './supporters.rules.ts';
@@ -24,6 +26,7 @@ const titleMax = 160;
 
 const quoted = (text: string): string => `«\u00a0${text}\u00a0»`;
 const literal = (text: string): string => asMarkdown(text.replace(/\s*\n\s*/g, ' '), 'plain');
+const list = (items: readonly string[]): string => items.map((item) => `- ${literal(item)}`).join('\n');
 const paragraph = (text: string): PdfBlock => ({ kind: 'paragraph', text });
 
 function section(title: string, blocks: readonly PdfBlock[]): PdfBlock[] {
@@ -46,25 +49,20 @@ function labelText({ draft: { label } }: NoteFacts): string {
   return label ? ` pour le label ${quoted(label.name.fr)}` : '';
 }
 
-export function costText({ kind, amountCents }: CommitmentDraft): string | null {
+function costText({ kind, amountCents }: CommitmentDraft): string | null {
   const amount = amountCents === null ? null : formatAmount(amountCents, 'fr');
   if (kind === 'in_kind')
     return amount ? `apport en nature estimé à ${amount}` : 'apport en nature non chiffré';
   return kind === 'cash' ? (amount ?? 'montant à fixer par une délibération ultérieure') : null;
 }
 
-/** `cost` is null where it is printed apart. */
-export function pledgeWith(pledge: CommitmentDraft, cost: string | null): string {
+export function pledgeText(pledge: CommitmentDraft): string {
   const due = pledge.due && `échéance\u00a0: ${formatPartialDate(pledge.due, 'fr')}`;
-  const terms = [cost, due].filter(Boolean).join('\u00a0; ');
+  const terms = [costText(pledge), due].filter(Boolean).join('\u00a0; ');
   return `${rowOf(pledge).wording.replace(/[.;]$/, '')}${terms && ` (${terms})`}.`;
 }
 
-export function pledgeText(pledge: CommitmentDraft): string {
-  return pledgeWith(pledge, costText(pledge));
-}
-
-export function requestBlocks({ pledges, otherOwners = [] }: NoteContent): PdfBlock[] {
+function requestBlocks({ pledges, otherOwners = [] }: NoteContent): PdfBlock[] {
   const asked = 'Il est proposé à l’assemblée de soutenir cette candidature';
   // A commitment under another name may be this council's.
   if (pledges.length === 0 && otherOwners.some(isUnanswered)) return [paragraph(`${asked}.`)];
@@ -106,6 +104,7 @@ function figureBlocks({ candidature, draft, directory }: NoteFacts): Record<'car
 export function noteDocument(note: NoteContent, facts: NoteFacts): PdfDocument {
   const { candidature, at } = facts;
   const { cards, sources } = figureBlocks(facts);
+  const plan = councilPlan(facts.plan, note);
   const closing = facts.closes ? ` Clôture de l’appel\u00a0: ${formatPartialDate(facts.closes, 'fr')}.` : '';
   const purpose = `La candidature ${quoted(candidature.title.fr)}, portée par ${candidature.carrier}, répond à ${callText(facts)}${labelText(facts)}.`;
   return {
@@ -120,6 +119,8 @@ export function noteDocument(note: NoteContent, facts: NoteFacts): PdfDocument {
     blocks: [
       ...section('Ce qui est demandé à l’assemblée', [paragraph(purpose + closing), ...requestBlocks(note)]),
       ...section('Le projet', [{ kind: 'markdown', text: note.project }]),
+      ...section('Les actions', actionTables(plan)),
+      ...section('Le plan de financement', financingBlocks(plan, note.council)),
       ...section('Le territoire en chiffres', [...cards, ...championBlocks(facts)]),
       ...section(
         'Les soutiens',
@@ -132,7 +133,11 @@ export function noteDocument(note: NoteContent, facts: NoteFacts): PdfDocument {
   };
 }
 
-function resolutionText({ pledges }: NoteContent, facts: NoteFacts): ItemPapers['text'] {
+function resolutionText(note: NoteContent, facts: NoteFacts): ItemPapers['text'] {
+  const { pledges } = note;
+  const plan = councilPlan(facts.plan, note);
+  const years = councilYearsText(plan, 'fr');
+  const financing = financingTable(plan);
   const { candidature, supporters } = facts;
   const title = quoted(candidature.title.fr);
   const visas = [
@@ -148,18 +153,26 @@ function resolutionText({ pledges }: NoteContent, facts: NoteFacts): ItemPapers[
   const articles = [
     `L’assemblée soutient la candidature ${title}.`,
     ...pledges.map((pledge) => `Elle prend l’engagement suivant\u00a0: ${pledgeText(pledge)}`),
+    ...(years ? [`Sa contribution en numéraire comprend ${years}.`] : []),
     ...(pledges.some(({ kind, amountCents }) => kind === 'cash' && amountCents !== null)
       ? ['Les dépenses correspondantes sont engagées sous réserve de l’inscription des crédits au budget.']
       : []),
+  ].map(literal);
+  if (financing)
+    articles.push(
+      'L’assemblée prend acte du plan de financement prévisionnel suivant\u00a0:',
+      list(tableLines(financing)),
+    );
+  articles.push(
     'L’assemblée autorise l’autorité territoriale à signer tout document nécessaire à l’exécution de la présente délibération.',
-  ];
+  );
   const lines = (texts: readonly string[]): string =>
     texts.map((text) => `${literal(text)}\u00a0;`).join('\n');
   return {
     report: '',
     visas: lines(visas),
     recitals: lines(recitals),
-    articles: articles.map(literal).join('\n\n'),
+    articles: articles.join('\n\n'),
   };
 }
 
@@ -171,10 +184,10 @@ export function resolutionDocument(note: NoteContent, facts: NoteFacts): PdfDocu
 }
 
 function markdownOf(block: PdfBlock): string {
-  const list = (items: readonly string[]): string => items.map((item) => `- ${literal(item)}`).join('\n');
   if (block.kind === 'heading') return `# ${block.text}`;
   if (block.kind === 'markdown') return block.text.replace(/^# /gm, '## ');
   if (block.kind === 'list') return list(block.items);
+  if (block.kind === 'table') return `${literal(block.caption)}\n\n${list(tableLines(block))}`;
   if (block.kind === 'figures')
     return list(asFacts(block).map(({ label, value }) => `${label}\u00a0: ${value}`));
   return 'text' in block ? literal(block.text) : '';

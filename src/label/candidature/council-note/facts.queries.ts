@@ -1,6 +1,7 @@
 import type { Ctx } from '#kit/context/ctx.ts';
 import { lastEdition } from '../../call/calls/queries.ts';
 import { type Frozen, frozenPart } from '../../model/deposit-content.rules.ts';
+import type { Plan } from '../../model/plan.rules.ts';
 import type { AnswerBlock } from '../../model/rich-answer.rules.ts';
 import { externalCall } from '../candidatures/external.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
@@ -9,6 +10,7 @@ import { findBlock } from '../dossier/embeds/resolve.queries.ts';
 import { readWrittenPart } from '../filing/queries.ts';
 import { readSupporters } from '../letters/supporters/queries.ts';
 import type { Supporters } from '../letters/supporters/rules.ts';
+import { readPlan } from '../plan/queries.ts';
 
 /** What a note takes from the dossier and the directory each time that it is read. */
 export interface NoteFacts {
@@ -17,6 +19,8 @@ export interface NoteFacts {
   /** The call's last day, while the dossier is not filed. */
   readonly closes: string | null;
   readonly draft: Frozen;
+  /** It is private: see `councilPlan`. */
+  readonly plan: Plan;
   readonly directory: AnswerBlock | null;
   readonly champions: AnswerBlock | null;
   /** A note is published with the agenda, so it names only those who agreed to be named. */
@@ -37,6 +41,7 @@ export async function readNoteFacts(ctx: Ctx, candidature: Candidature): Promise
     closes: isDue ? (call?.closes ?? null) : null,
     organiser: external?.organiser ?? null,
     draft: await readDraftContent(ctx, candidature),
+    plan: await readPlan(ctx, candidature.id),
     directory: await findBlock(ctx, candidature, [], 'figures'),
     champions: await findBlock(ctx, candidature, [], championsId),
     supporters: await readSupporters(ctx, candidature.id),

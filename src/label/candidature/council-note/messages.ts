@@ -156,6 +156,10 @@ export const noteRefusals = {
     fr: 'La note a changé depuis l’ouverture de cette page. Relisez-la, puis envoyez-la.',
     en: 'The note has changed since you opened this page. Read it again, then send it.',
   },
+  NOTE_TOO_LONG: {
+    fr: 'Cette note est trop longue pour l’ordre du jour. Téléchargez les deux textes, et transmettez-les au secrétariat.',
+    en: 'This note is too long for an agenda. Download both texts, and send them to the clerk.',
+  },
   PLEDGE_GONE: {
     fr: 'Un de ces engagements a été retiré du dossier ou attribué à une autre organisation. Rouvrez cette page.',
     en: 'One of these commitments was withdrawn or given to another organisation. Open this page again.',

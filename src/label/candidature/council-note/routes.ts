@@ -1,7 +1,8 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, form, hidden } from '#kit/http/route-line.ts';
 import { labelPermissions } from '../../core/permissions.ts';
-import { arrangeForm, editSlideForm, newSlideForm } from '../slides/forms.page.ts';
+import { editSlideForm, newSlideForm } from '../slides/edit.page.ts';
+import { arrangeForm } from '../slides/forms.page.ts';
 import { downloadTalk, drawTalk, showTalk } from '../slides/page.tsx';
 import { editNoteForm, newNoteForm, postRemoval } from './edit.page.tsx';
 import { documentNames, downloadPaper, fileFormats, showNote } from './note.page.tsx';

@@ -25,6 +25,9 @@ import { isUnanswered } from './owners.rules.ts';
 import { type Council, hostedCouncils } from './queries.ts';
 import { notePath, type SentNote } from './rules.ts';
 
+/** What an agenda item's note holds. */
+const noteLengthMax = 50_000;
+
 interface Sendable extends DossierNote {
   readonly facts: NoteFacts;
   readonly papers: SentNote;
@@ -74,6 +77,7 @@ export const sendingForm: DeclaredForm<Sendable> = fieldForm({
   act: async ({ ctx, site }, { candidature, note, papers, deck }, { values, key }) => {
     if (values.seen !== sha256(papers.note)) return refuse('NOTE_CHANGED' as const);
     if (values.slides && values.seenSlides !== deckHash(deck)) return refuse('NOTE_CHANGED' as const);
+    if (papers.note.length > noteLengthMax) return refuse('NOTE_TOO_LONG' as const);
     const mayLackPledges = note.otherOwners
       .filter(isUnanswered)
       .some(({ name, answer }) => answer === 'doubtful' || isSameOrganisation(name, values.council.name));

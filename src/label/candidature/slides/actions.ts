@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
+import type { Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -9,21 +10,22 @@ import { labelPermissions } from '../../core/permissions.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
 import {
   arranged,
+  edited,
   isOwn,
   ownPrefix,
   ownSlidesMax,
-  type Plan,
   type SlideWords,
+  type StoredTalk,
+  type TalkKeys,
   type Way,
+  withNewSlide,
   withProposals,
-  withWords,
 } from './plan.rules.ts';
-import { readPlan } from './queries.ts';
+import { readStoredTalk } from './queries.ts';
 
 interface Target {
   readonly candidatureId: string;
-  /** The keys of the slides that Totem proposes today. */
-  readonly proposed: readonly string[];
+  readonly keys: TalkKeys;
   readonly once: string;
 }
 
@@ -32,9 +34,9 @@ type Done = Promise<Result<null, Refusal | Repeated>>;
 
 function changePlan(
   ctx: Ctx,
-  { candidatureId, proposed, once }: Target,
+  { candidatureId, keys, once }: Target,
   event: string,
-  change: (plan: Plan) => Plan | Refusal,
+  change: (plan: StoredTalk) => StoredTalk | Refusal,
 ): Done {
   return runAction<null, Refusal>(ctx, {
     allowed: those(labelPermissions, 'candidature.manage'),
@@ -42,7 +44,7 @@ function changePlan(
     events: { event, subject: `label/draft/${candidatureId}` },
     work: async (tx) => {
       await holdCandidature(tx, candidatureId);
-      const plan = change(withProposals(await readPlan(readOnly(tx), candidatureId), proposed));
+      const plan = change(withProposals(await readStoredTalk(readOnly(tx), candidatureId), keys.proposed));
       if (typeof plan === 'string') return refuse(plan);
       await sql`insert into label.talk (candidature_id, slides) values (${candidatureId}, ${JSON.stringify(plan)}::text::jsonb)
         on conflict (candidature_id) do update set slides = excluded.slides`.execute(tx);
@@ -64,15 +66,18 @@ export function arrangeSlide(ctx: Ctx, target: Target, key: string, way: Way): D
     ctx,
     target,
     events[way],
-    (plan) => arranged(plan, target.proposed, key, way) ?? 'ALREADY_DONE',
+    (plan) => arranged(plan, target.keys, key, way) ?? 'ALREADY_DONE',
   );
 }
 
-/** Without a key, it adds a slide of the team's own. */
-export function saveSlide(ctx: Ctx, target: Target, key: string | null, words: SlideWords): Done {
+/** Without a key, it adds a slide of the team's own, whose texts serve both languages until it is translated. */
+export function saveSlide(ctx: Ctx, target: Target, key: string | null, words: SlideWords, lang: Lang): Done {
   return changePlan(ctx, target, 'slide.saved', (plan) => {
-    if (key !== null) return plan.some((one) => one.key === key) ? withWords(plan, key, words) : 'SLIDE_GONE';
+    if (key !== null) {
+      const slide = plan.find((one) => one.key === key);
+      return slide ? plan.with(plan.indexOf(slide), edited(slide, words, lang)) : 'SLIDE_GONE';
+    }
     if (plan.filter((one) => isOwn(one.key)).length >= ownSlidesMax) return 'TOO_MANY_SLIDES';
-    return withWords(plan, ownPrefix + newId(ctx.now()), words);
+    return withNewSlide(plan, { key: ownPrefix + newId(ctx.now()), ...words });
   });
 }

@@ -14,10 +14,11 @@ import { page } from '#kit/ui/page.tsx';
 import { SlidePicture, SlideText } from '#kit/ui/slide/slide.tsx';
 import { findingsPath } from '#register/public.ts';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
+import type { ShownPart } from './deck.component.ts';
 import { arrangeForm, loadTalk, pathIn, type TeamTalk } from './forms.page.ts';
-import { slideWords } from './messages.ts';
-import { coverKey, isOwn, noCouncil, talkMinutes, talkPath, type Way } from './plan.rules.ts';
-import { slideNotes, type TalkPart } from './talk.rules.ts';
+import { planPartNames, slideWords } from './messages.ts';
+import { coverKey, isOwn, noCouncil, talkMinutes, type Way } from './plan.rules.ts';
+import type { TalkPart } from './talk.rules.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -31,27 +32,29 @@ function Tools({
   ways,
 }: Props & { readonly part: TalkPart; readonly ways: readonly Way[] }): VNode {
   const w = inLang(slideWords, visit.lang);
+  const isIncluded = !talk.others.includes(part);
   const buttons = ways.map(
     (way): Button => ({
-      label: w[way],
+      label: isIncluded ? w[way] : w.include,
       icon: way === 'up' || way === 'down' ? way : undefined,
       kind: 'secondary',
       name: 'way',
       value: way,
     }),
   );
-  const path = pathIn(talk, '/modifier');
   return (
     <div class="talk-tools">
-      <a href={visit.href(`${path}${path.includes('?') ? '&' : '?'}cle=${part.key}`)}>
-        {w.edit}
-        <span class="visually-hidden">, {part.title}</span>
-      </a>
+      {isIncluded && (
+        <a href={visit.href(pathIn(talk, '/modifier', part.key))}>
+          {w.edit}
+          <span class="visually-hidden">, {part.slide.title}</span>
+        </a>
+      )}
       {ways.length > 0 && (
         <arrangeForm.Form
           visit={visit}
           thing={{ ...talk, key: part.key }}
-          about={part.title}
+          about={part.slide.title}
           button={buttons}
         />
       )}
@@ -59,62 +62,86 @@ function Tools({
   );
 }
 
-function Card({
-  visit,
-  talk,
-  part,
-  drawn,
-}: Props & { readonly part: TalkPart; readonly drawn: readonly DrawnSlide[] }): VNode {
+interface CardProps extends Props {
+  readonly part: ShownPart;
+  readonly drawn: readonly DrawnSlide[];
+}
+
+function Card({ visit, talk, part, drawn }: CardProps): VNode {
   const w = inLang(slideWords, visit.lang);
-  const { parts, wholeDeck: deck } = talk;
-  const ways = ([part !== parts[1] && 'up', part !== parts.at(-1) && 'down', 'remove'] as const).filter(
+  const { key, minutes, slide } = part;
+  const group = talk.keys.groups.find((keys) => keys.includes(key))?.filter((one) => one !== coverKey) ?? [];
+  const ways = ([key !== group[0] && 'up', key !== group.at(-1) && 'down', 'remove'] as const).filter(
     (way) => way !== false,
   );
+  const Heading = minutes > 0 ? 'h2' : 'h3';
   return (
-    <li id={`diapositive-${part.key}`}>
-      <h2 class="visually-hidden" lang="fr">
-        {part.title}
-      </h2>
+    <li id={`diapositive-${key}`}>
+      <Heading class="visually-hidden" lang={talk.lang}>
+        {slide.title}
+      </Heading>
       {drawn
-        .filter((_, at) => part.slides.some((slide) => slide === deck.slides[at]))
+        .filter((_, at) => part.slides.some((one) => one === talk.deck.slides[at]))
         .map((one, at) => (
           <SlidePicture key={at} drawn={one} />
         ))}
+      {part.isStale && <Notice kind="warning" text={w.stale} />}
       <details>
         <summary>
-          <strong>{w.time(part.minutes)}</strong> {w.notes}
-          <span class="visually-hidden">, {part.title}</span>
+          {minutes > 0 && <strong>{w.time(minutes)}</strong>} {w.notes}
+          <span class="visually-hidden">, {slide.title}</span>
         </summary>
-        <div class="talk-notes" lang="fr">
-          {part.slides.map((slide, at) => (
-            <SlideText key={at} slide={slide} />
-          ))}
+        <div class="talk-notes" lang={talk.lang}>
+          <SlideText slide={slide} lang={talk.lang} />
           <hr />
-          {part.notes.map((text, at) => (
-            <p key={at}>{text}</p>
-          ))}
+          <p>{part.notes}</p>
         </div>
       </details>
-      <Tools visit={visit} talk={talk} part={part} ways={part.key === coverKey ? [] : ways} />
+      <Tools visit={visit} talk={talk} part={part} ways={key === coverKey ? [] : ways} />
     </li>
   );
 }
 
 function Removed({ visit, talk }: Props): VNode | null {
+  const w = inLang(slideWords, visit.lang);
   if (talk.removed.length === 0) return null;
+  const waysOf = ({ key, isGone }: TalkPart): Way[] => {
+    if (isGone) return ['delete'];
+    return isOwn(key) ? ['restore', 'delete'] : ['restore'];
+  };
   return (
     <section class="stack" data-gap="small" aria-labelledby="retirees">
-      <h2 id="retirees">{slideWords.removed[visit.lang]}</h2>
+      <h2 id="retirees">{w.removed}</h2>
       <ul class="talk-slides">
         {talk.removed.map((part) => (
           <li key={part.key}>
-            <p lang="fr">{part.title}</p>
-            <Tools
-              visit={visit}
-              talk={talk}
-              part={part}
-              ways={isOwn(part.key) ? ['restore', 'delete'] : ['restore']}
-            />
+            <p lang={talk.lang}>{part.slide.title}</p>
+            {part.isGone && <p>{w.gone}</p>}
+            {[part.planned.notes, part.planned.en?.notes].filter(Boolean).map((notes) => (
+              <p key={notes} class="talk-notes muted">
+                {notes}
+              </p>
+            ))}
+            <Tools visit={visit} talk={talk} part={part} ways={waysOf(part)} />
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function Others({ visit, talk }: Props): VNode | null {
+  const w = inLang(slideWords, visit.lang);
+  if (talk.others.length === 0) return null;
+  return (
+    <section class="stack" data-gap="small" aria-labelledby="autres">
+      <h2 id="autres">{w.others}</h2>
+      <p class="muted">{w.othersHint}</p>
+      <ul class="talk-slides">
+        {talk.others.map((part) => (
+          <li key={part.key}>
+            <p lang={talk.lang}>{part.slide.title}</p>
+            <Tools visit={visit} talk={talk} part={part} ways={['restore']} />
           </li>
         ))}
       </ul>
@@ -123,39 +150,82 @@ function Removed({ visit, talk }: Props): VNode | null {
 }
 
 /** The cover and the request depend on who listens. */
-function Audiences({ visit, talk: { candidature, councils, council: chosen } }: Props): VNode | null {
+function Versions({ visit, talk }: Props): VNode {
   const w = inLang(slideWords, visit.lang);
-  if (councils.length === 0) return null;
+  const link = (label: string, other: TeamTalk): VNode =>
+    pathIn(other) === pathIn(talk) ? (
+      <strong>{label}</strong>
+    ) : (
+      <a href={visit.href(pathIn(other))}>{label}</a>
+    );
+  const audiences = [...talk.councils, { id: noCouncil, council: w.otherAudience }];
   return (
-    <p class="row">
-      {w.audience}
-      {[...councils, { id: noCouncil, council: w.otherAudience }].map(({ id, council }) =>
-        id === chosen ? (
-          <strong key={id}>{council}</strong>
-        ) : (
-          <a key={id} href={visit.href(talkPath(candidature.slug, '', id))}>
-            {council}
-          </a>
-        ),
+    <>
+      {audiences.length > 1 && (
+        <p class="row">
+          {w.audience}
+          {audiences.map(({ id, council }) => link(council, { ...talk, council: id }))}
+        </p>
       )}
-    </p>
+      <p class="row">
+        {w.language}
+        {link(w.french, { ...talk, lang: 'fr' })}
+        {link(w.english, { ...talk, lang: 'en' })}
+      </p>
+    </>
+  );
+}
+
+/** A project may have no building, so none is asked for. */
+function Missing({ visit: { lang, href }, talk: { candidature, plan, proposals } }: Props): VNode | null {
+  const w = inLang(slideWords, lang);
+  const lacking = (['ambition', 'actions', 'funding', 'posts'] as const)
+    .filter((name) => plan[name].length === 0)
+    .map((name) => planPartNames[name][lang]);
+  const hasFinding = proposals.some((one) => one.isFinding);
+  if (lacking.length === 0 && hasFinding) return null;
+  return (
+    <Notice kind="info">
+      {lacking.length > 0 && (
+        <p>
+          {w.lacks(lacking.join(', '))}{' '}
+          <a href={href(`/candidatures/${candidature.slug}/dossier/plan`)}>{w.completePlan}</a>
+        </p>
+      )}
+      {!hasFinding && (
+        <p>
+          {w.noFinding} <a href={href(findingsPath)}>{w.chooseFindings}</a>
+        </p>
+      )}
+    </Notice>
   );
 }
 
 export async function drawTalk(visit: Visit, talk: TeamTalk): Promise<Response> {
   const w = inLang(slideWords, visit.lang);
-  const { candidature, parts, wholeDeck: deck } = talk;
-  const minutes = parts.reduce((sum, part) => sum + part.minutes, 0);
+  const { candidature, parts, deck } = talk;
+  const minutesOf = (some: readonly TalkPart[]): number => some.reduce((sum, part) => sum + part.minutes, 0);
+  const minutes = minutesOf(parts);
+  const onProject = minutesOf(parts.filter((part) => part.isOnProject));
+  const forQuestions = parts.filter((part) => part.minutes === 0);
   const drawn = await drawSlides(deck, visit.ctx.files);
+  const cards = (some: readonly ShownPart[]): VNode => (
+    <ol class="talk-slides">
+      {some.map((part) => (
+        <Card key={part.key} visit={visit} talk={talk} part={part} drawn={drawn} />
+      ))}
+    </ol>
+  );
   const file = (ending: string, label: string, kind?: 'secondary'): VNode => (
     <a class="button" data-kind={kind} data-turbo="false" href={visit.href(pathIn(talk, ending))}>
       {label}
     </a>
   );
+  const count = deck.slides.filter((slide) => !slide.isAnnex).length;
   return page(visit, {
     title: w.title,
     crumbs: dossierFrame(visit.lang, candidature).crumbs,
-    heading: { lead: w.length(deck.slides.length, minutes, talkMinutes) },
+    heading: { lead: w.length(count, minutes, talkMinutes, onProject) },
     actions: [
       { path: pathIn(talk, '/ajout'), label: w.add, icon: 'plus' },
       file('.pdf', 'PDF', 'secondary'),
@@ -164,19 +234,16 @@ export async function drawTalk(visit: Visit, talk: TeamTalk): Promise<Response> 
     notice: minutes > talkMinutes && { kind: 'warning', text: w.tooLong(minutes - talkMinutes) },
     body: (
       <>
-        <Audiences visit={visit} talk={talk} />
-        {![...parts, ...talk.removed].some((part) => part.isFinding) && (
-          <Notice kind="info">
-            <p>
-              {w.noFinding} <a href={visit.href(findingsPath)}>{w.chooseFindings}</a>
-            </p>
-          </Notice>
+        <Versions visit={visit} talk={talk} />
+        <Missing visit={visit} talk={talk} />
+        {cards(parts.filter((part) => part.minutes > 0))}
+        {forQuestions.length > 0 && (
+          <section class="stack" data-gap="small" aria-labelledby="questions">
+            <h2 id="questions">{w.forQuestions}</h2>
+            {cards(forQuestions)}
+          </section>
         )}
-        <ol class="talk-slides">
-          {parts.map((part) => (
-            <Card key={part.key} visit={visit} talk={talk} part={part} drawn={drawn} />
-          ))}
-        </ol>
+        <Others visit={visit} talk={talk} />
         <Removed visit={visit} talk={talk} />
         <p class="muted">{w.whoReads}</p>
       </>
@@ -190,9 +257,14 @@ export function downloadTalk(format: 'pdf' | 'pptx'): Screen {
   return async (visit) => {
     const talk = await loadTalk(visit);
     const { files, now } = visit.ctx;
+    const notes = talk.parts.flatMap((part) => part.slides.map(() => part.notes));
     const file = await (format === 'pdf'
-      ? renderSlides(talk.wholeDeck, files, now())
-      : renderPptx(talk.wholeDeck, slideNotes(talk), files));
-    return download(file, `presentation-${talk.candidature.slug}.${format}`, mediaTypes[format]);
+      ? renderSlides(talk.deck, files, now())
+      : renderPptx(talk.deck, notes, files));
+    return download(
+      file,
+      `presentation-${talk.candidature.slug}${talk.lang === 'en' ? '-en' : ''}.${format}`,
+      mediaTypes[format],
+    );
   };
 }

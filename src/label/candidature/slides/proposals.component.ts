@@ -1,209 +1,145 @@
-// Reads what the proposed slides show: the dossier, and the directory as the public sees it.
-import { readChampions } from '#champions/public.ts';
-import { formatNumber } from '#kit/base/numbers.ts';
+// Reads what the proposed slides show, and puts them in the talk's order.
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import type { Slide, SlideName } from '#kit/pdf/slides.ts';
-import { type Leaders, readLeaders } from '#register/parts.tsx';
-import {
-  actorLogos,
-  type Finding,
-  inBoth,
-  keptFindings,
-  keptSectors,
-  listedActors,
-  sentenceOf,
-} from '#register/public.ts';
+import { everyEpci, type Finding, findingPrefix, keptFindings, territoriesNamed } from '#register/public.ts';
 import { labelRequestWords } from '../../core/label-request.messages.ts';
-import { costText, pledgeWith, requestBlocks } from '../council-note/documents.component.ts';
+import type { Plan, PlanAction } from '../../model/plan.rules.ts';
+import type { Candidature } from '../candidatures/queries.ts';
 import type { NoteFacts } from '../council-note/facts.queries.ts';
+import { councilPlan } from '../council-note/financing.rules.ts';
 import type { NoteContent } from '../council-note/rules.ts';
+import { findBlock } from '../dossier/embeds/resolve.queries.ts';
 import { directoryReader } from '../dossier/figures/counts.queries.ts';
-import { PrintedFigures } from '../downloads/figures.component.ts';
-import { projectSummary } from '../letters/model/queries.ts';
-import type { Supporters } from '../letters/supporters/rules.ts';
-import { paragraphsOf } from './notes.rules.ts';
-import { coverKey, requestKey } from './plan.rules.ts';
+import { openingProposal, type Request, requestProposal } from './decision.component.ts';
+import { deckWords } from './deck.messages.ts';
+import { dossierProposals, figuresProposal } from './dossier.component.ts';
+import { coverKey } from './plan.rules.ts';
+import { projectProposals, questionProposals } from './project.component.ts';
+import type { Proposal, TalkSlide } from './talk.rules.ts';
 import {
   championsProposal,
-  figuresProposal,
+  dataProposal,
   findingProposal,
-  footOf,
-  type Proposal,
-  slideName,
   supportersProposal,
-} from './proposals.rules.ts';
+} from './territory.component.ts';
 
-const pledgesMax = 4;
+/** Of the two strengths that are proposed. */
+const strengthMinutes = [2, 1];
 
-async function coverProposal(
-  ctx: Ctx,
-  note: NoteContent | null,
-  { candidature, draft }: NoteFacts,
-): Promise<Proposal> {
+function coverProposal(note: NoteContent | null, { candidature, draft }: NoteFacts, lang: Lang): Proposal {
+  const w = inLang(deckWords, lang);
   const { cover, label } = draft;
-  const slide: Slide = {
+  const slide: TalkSlide = {
     kind: 'cover',
-    title: candidature.title.fr,
+    title: candidature.title[lang],
     lines: [
-      `Candidature à l’appel «\u00a0${candidature.call.name.fr}\u00a0»`,
-      ...(label ? [labelRequestWords.askedIs.fr(label.name.fr)] : []),
-      `Portée par ${candidature.carrier}`,
-      ...(note ? [`Présentation à l’assemblée\u00a0: ${note.council}`] : []),
+      w.call(candidature.call.name[lang]),
+      ...(label ? [labelRequestWords.askedIs[lang](label.name[lang])] : []),
+      w.carrier(candidature.carrier),
+      ...(note ? [w.council(note.council)] : []),
     ],
     picture: cover
-      ? { sha256: cover.sha256, width: cover.width, height: cover.height, alt: cover.alt.fr }
+      ? { sha256: cover.sha256, width: cover.width, height: cover.height, alt: cover.alt[lang] }
       : null,
     source: cover?.credit ?? '',
   };
-  const summary = (await projectSummary(ctx, candidature))?.fr ?? '';
-  return { key: coverKey, slides: [slide], minutes: 1, notes: note ? paragraphsOf(note.project) : [summary] };
+  return { key: coverKey, slide, minutes: 1, notes: w.coverNotes(slide.title, candidature.carrier) };
 }
 
-/** No pledge is left out: those that do not fit continue on another slide. */
-function councilRequest(note: NoteContent): Slide[] {
-  const { pledges } = note;
-  const last = pledges.length > 0 ? requestBlocks(note).at(-1) : undefined;
-  const total = last?.kind === 'paragraph' ? last.text : '';
-  const size = Math.ceil(pledges.length / Math.ceil(pledges.length / pledgesMax));
-  return [...Map.groupBy(pledges, (_, at) => Math.floor(at / size)).values()].map((some, at, all) => ({
-    kind: 'request',
-    title: `Il est proposé à l’assemblée de soutenir la candidature, et de s’engager${all.length > 1 ? ` (${at + 1}/${all.length})` : ''}`,
-    lead: '',
-    items: some.map((pledge) => pledgeWith(pledge, null)),
-    costs: some.map((pledge) => costText(pledge) ?? ''),
-    total: at === all.length - 1 ? total : '',
-    source: '',
-  }));
+/** Null unless this is the name of one group of communes, and of nothing else. */
+function inhabitantsOf(council: string): number | null {
+  const [territory, other] = territoriesNamed(council);
+  if (!territory || other) return null;
+  return everyEpci().find(({ code }) => code === territory.code)?.population ?? null;
 }
 
-function requestProposal(note: NoteContent | null, { candidature, draft, closes }: NoteFacts): Proposal {
-  const asked = note
-    ? requestBlocks(note).flatMap((block) =>
-        block.kind === 'list' ? block.items : 'text' in block ? block.text : [],
-      )
-    : [];
-  const label = draft.label && `label «\u00a0${draft.label.name.fr}\u00a0»`;
-  const terms = [
-    ['Appel', candidature.call.name.fr],
-    ['Portée par', candidature.carrier],
-    ['Clôture de l’appel', closes && formatPartialDate(closes, 'fr')],
-  ].flatMap(([name, value]) => (value ? `${name}\u00a0: ${value}` : []));
-  const plain: Slide = {
-    kind: 'request',
-    title: note
-      ? `Il est proposé à l’assemblée de soutenir la candidature${label ? ` au ${label}` : ''}`
-      : label || !candidature.isExternal
-        ? `Nous vous demandons le ${label ?? 'label'}`
-        : 'Nous vous demandons de retenir cette candidature',
-    lead: '',
-    items: terms,
-    total: asked[0]?.split('. ')[1] ?? '',
-    source: '',
-  };
+function requestOf(note: NoteContent | null, facts: NoteFacts, plan: Plan, lang: Lang): Request {
+  const w = inLang(deckWords, lang);
+  const { candidature, draft, closes } = facts;
+  const closing = closes ? [w.closes(formatPartialDate(closes, lang))] : [];
   return {
-    key: requestKey,
-    slides: note?.pledges.length ? councilRequest(note) : [plain],
-    minutes: 2,
-    notes: asked,
+    lang,
+    plan,
+    note,
+    inhabitants: note && plan.years.length > 0 ? inhabitantsOf(note.council) : null,
+    label: draft.label?.name[lang],
+    isExternal: candidature.isExternal,
+    terms: [w.call(candidature.call.name[lang]), w.carrier(candidature.carrier), ...closing],
   };
 }
 
-async function landscapeProposal(
-  ctx: Ctx,
-  leaders: Leaders,
-  chain: Finding | undefined,
+/** Two strengths, then a weakness. The team can add the others. */
+async function territoryProposals(
+  directory: Ctx | null,
+  kept: readonly Finding[],
+  { candidature, draft, plan }: NoteFacts,
+  lang: Lang,
 ): Promise<Proposal[]> {
-  const { rows } = leaders;
-  if (rows.length === 0) return [];
-  const logos = await actorLogos(
-    ctx,
-    rows.flatMap(({ names }) => names.map((one) => one.slug)),
-  );
-  const items = rows.map(({ label, count, colour, names }) => ({
-    label: `${label.fr} (${formatNumber(count, 'fr')})`,
-    ...(colour && { colour }),
-    names: names.map(({ name, slug }) => slideName(name, logos.get(slug), slug)),
-    note: '',
-  }));
-  const slide: Slide = {
-    kind: 'bands',
-    title: chain ? sentenceOf(chain, 'fr') : leaders.title,
-    items,
-    remark: leaders.remark,
-    ...footOf(leaders),
-  };
-  return [
-    {
-      key: 'landscape',
-      slides: [slide],
-      minutes: 2,
-      notes: [leaders.boxes.join('\n')],
-      isFinding: chain !== undefined,
-      ...(!chain?.caveat && { topic: 'Le territoire' }),
-    },
-  ];
-}
-
-async function directoryProposals(ctx: Ctx): Promise<Proposal[]> {
-  const [kept, leaders] = [await keptFindings(ctx), await readLeaders(ctx)];
-  // With figures in its sentence, or under a title, the chain needs its own picture: the landscape counts other organisations.
-  const chain = kept.find(
-    (one) =>
-      one.kind === 'chain' && leaders.hasLayers && !one.statement?.fr && !/\d/.test(sentenceOf(one, 'fr')),
-  );
-  const share = kept.find((one) => one.key === 'champions-funds' && leaders.companies.length > 0);
-  const read = new Map(
-    (await readChampions(ctx, leaders.companies, leaders.note.day)).map((one) => [one.actor.slug, one]),
-  );
-  const who = leaders.hasChampions
-    ? 'Entreprises de la dernière sélection publiée'
-    : 'Entreprises de l’annuaire';
-  const definition = inBoth(
-    () =>
-      `${who}, en activité et dont la fiche est publique. Total public des fonds levés depuis la création, et dernier effectif public.`,
-  );
-  return [
-    ...kept.filter((one) => one !== chain && one !== share).map(findingProposal),
-    ...(await landscapeProposal(ctx, leaders, chain)),
-    ...championsProposal(
-      leaders.companies.flatMap((slug) => read.get(slug) ?? []),
-      {
-        hasChampions: leaders.hasChampions,
-        share,
-        note: { ...leaders.note, definition },
-        sectors: await keptSectors(ctx),
-      },
+  const answersTo = ({ key }: Finding): PlanAction[] =>
+    plan.actions.filter(({ finding }) => finding?.isAnswered && finding.key === key);
+  const weaknesses = kept.filter((one) => answersTo(one).length > 0);
+  const strong = kept.filter((one) => !weaknesses.includes(one));
+  const share = strong.find((one) => one.key === 'champions-funds');
+  const champions = directory ? await championsProposal(directory, share, lang) : [];
+  const strengths = [
+    ...strong.flatMap((one) =>
+      one === share && champions.length > 0 ? champions : findingProposal(one, [], lang),
     ),
+    ...(share ? [] : champions),
+    ...figuresProposal(candidature.call.content, draft, lang),
+  ];
+  return [
+    ...strengths.map((one, at) => ({
+      ...one,
+      minutes: strengthMinutes[at] ?? 1,
+      isOptional: at >= strengthMinutes.length,
+    })),
+    ...weaknesses.map((one, at) => ({ ...findingProposal(one, answersTo(one), lang), isOptional: at > 0 })),
   ];
 }
 
-async function supporterNames(directory: Ctx | null, { named }: Supporters): Promise<SlideName[]> {
-  const slugs = named.flatMap(({ actorSlug, showsLogo }) => (showsLogo && actorSlug) || []);
-  const listed = directory ? (await listedActors(directory, slugs)).map((one) => one.slug) : [];
-  const logos = directory && (await actorLogos(directory, listed));
-  return named.map(({ structureName, actorSlug }) => slideName(structureName, logos?.get(actorSlug ?? '')));
+/** A data block of the directory that no answer shows. It is counted only where a slide asks for it. */
+export async function readDataProposal(
+  ctx: Ctx,
+  candidature: Candidature,
+  key: string,
+  lang: Lang,
+): Promise<Proposal | undefined> {
+  if (key !== 'landscape' && !key.startsWith('data-') && !key.startsWith(findingPrefix)) return undefined;
+  const block = await findBlock(ctx, candidature, [], key.replace(/^data-/, ''));
+  return block ? dataProposal(block, lang) : undefined;
 }
 
-/** `note` is that of the council to which the talk is given, if any. */
+/** `note` is that of the council to which the talk is given, if any. `wanted` are the keys that the stored talk has. */
 export async function readProposals(
   ctx: Ctx,
   note: NoteContent | null,
   facts: NoteFacts,
-  excerpts: readonly Proposal[],
+  wanted: readonly string[],
+  lang: Lang,
 ): Promise<Proposal[]> {
   const { candidature, draft, supporters } = facts;
   const directory = await directoryReader({ ...ctx, seesTeamOnly: false }, candidature.id);
-  const figures = new PrintedFigures(candidature.call.content, draft, 'fr');
-  return [
-    await coverProposal(ctx, note, facts),
-    ...(directory ? await directoryProposals(directory) : []),
-    ...figuresProposal(
-      figures.keyFigures().flatMap((block) => (block.kind === 'figures' ? block.items : [])),
-      figures.keySources().flatMap((block) => ('text' in block ? block.text : [])),
-    ),
-    ...excerpts,
-    ...supportersProposal(supporters.count, await supporterNames(directory, supporters)),
-    requestProposal(note, facts),
+  const kept = directory ? await keptFindings(directory) : [];
+  // An action keeps the words that its finding had, which may no longer be true or public.
+  const actions = facts.plan.actions.map((action) => ({ ...action, finding: null }));
+  const plan = note ? councilPlan({ ...facts.plan, actions }, note) : { ...facts.plan, actions };
+  const request = requestOf(note, facts, plan, lang);
+  const all = [
+    coverProposal(note, facts, lang),
+    ...openingProposal(request),
+    ...(await territoryProposals(directory, kept, facts, lang)),
+    ...projectProposals(plan, lang, note !== null),
+    ...dossierProposals(candidature.call.content, draft, lang),
+    ...(await supportersProposal(directory, supporters, lang)),
+    requestProposal(request),
+    ...questionProposals(plan, lang),
   ];
+  const proposals = all.filter(({ key }, at) => all.findIndex((one) => one.key === key) === at);
+  for (const key of new Set(wanted).difference(new Set(proposals.map((one) => one.key)))) {
+    const proposal = await readDataProposal(ctx, candidature, key, lang);
+    if (proposal) proposals.push(proposal);
+  }
+  return proposals;
 }

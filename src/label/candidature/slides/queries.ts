@@ -8,13 +8,14 @@ import { formerNames, listedRows } from '#register/public.ts';
 import { championFigures } from '../dossier/embeds/champions.rules.ts';
 import { directoryReader } from '../dossier/figures/counts.queries.ts';
 import { readSupporters } from '../letters/supporters/queries.ts';
-import type { Plan } from './plan.rules.ts';
+import { readTeamAndPlace } from '../plan/team/queries.ts';
+import { type StoredTalk, withoutExcerpts } from './plan.rules.ts';
 
-export async function readPlan(db: ReadDb, candidatureId: string): Promise<Plan> {
+export async function readStoredTalk(db: ReadDb, candidatureId: string): Promise<StoredTalk> {
   const { rows } = await sql<{
-    slides: Plan;
+    slides: StoredTalk;
   }>`select slides from label.talk where candidature_id = ${candidatureId}`.execute(db);
-  return rows[0]?.slides ?? [];
+  return withoutExcerpts(rows[0]?.slides ?? []);
 }
 
 /** With their former names, and from every cohort: a deck may be older than a renaming or a new selection. */
@@ -48,5 +49,6 @@ export async function publicSlideNames(
     slugs: directory ? (await listedRows({ ...directory, seesTeamOnly: false })).map((row) => row.slug) : [],
     names: named.flatMap(({ letters }) => letters.map((letter) => letter.structureName)),
     profiles: await publicChampions(ctx, id),
+    people: (await readTeamAndPlace(ctx, id)).posts,
   };
 }

@@ -9,7 +9,9 @@ import { hideAllFigures } from '../../../../test/harness/hide-figures.ts';
 import { sqlOn } from '../../../../test/harness/other-file.ts';
 import { accepted, laterOn } from '../../../../test/harness/own-council.ts';
 import { pdfText } from '../../../../test/harness/pdf-text.ts';
+import { samplePlan } from '../../../../test/harness/sample-plan.ts';
 import { lawful, sevenMembers } from '../../../../test/harness/seven-members.ts';
+import { storePlan } from '../../../../test/harness/store-plan.ts';
 import { storedRow, storedRows } from '../../../../test/harness/stored.ts';
 import { uploadLetter } from '../../../../test/harness/support-steps.ts';
 import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
@@ -79,12 +81,14 @@ story(
 );
 
 story(
-  'slides follow the clerk’s articles, quote no answer, and drop a supporter who hides',
+  'slides follow the clerk’s articles, name no unsure funder, and drop a supporter who hides',
   async (world) => {
     const lead = await world.enter('mandate/territory-lead');
     for (const name of ['Abeille Fidèle', 'Atelier Discret'])
       await uploadLetter(lead, dossier, name, { listed: true });
     await writeAnswer(lead, dossier, 'gouvernance', 'Un comité Discret décide. Le bureau exécute.');
+    const funding = samplePlan.funding.filter((line) => line.funderKind !== 'council');
+    await storePlan(world.ctx, 'digital-grenoble-repetition', { ...samplePlan, funding });
     const { clerk, base } = await taken(world, lead, true);
     const text = `${base}/textes/${(await storedRow(world, 'council.item_slides'))['item_id']}`;
     await accepted(clerk, text, { articles: 'Verser la moitié' });
@@ -92,8 +96,11 @@ story(
     const { id } = await storedRow(world, 'label.letter_invitation', { structure_name: 'Atelier Discret' });
     await accepted(lead, `${dossier}/dossier/lettres/${id}/affichage`, { listed: 'no' });
     const slides = pdfText(await world.visitor().download(`${base}/points/1/diapositives.pdf`));
-    assert.match(slides, /Ouvrir une halle.*Abeille Fidèle.*Verser la moitié/);
-    assert.doesNotMatch(slides, /Discret|Il est proposé|Aparté/);
+    assert.match(slides, /Ouvrir une halle.*Abeille Fidèle.*Verser la moitié.*argent public/);
+    assert.doesNotMatch(slides, /Discret|Il est proposé|Nous vous demandons|Aparté|L’État/);
+    (await world.visitor().get(`${base}/points/1/textes`))
+      .shows('Accélérateur industriel', 'La Région (voté', '250 000 € (2029)')
+      .lacks('L’État');
     assert.equal(pdfText(await clerk.download(`${text}/diapositives.pdf`)), slides);
   },
 );
@@ -145,22 +152,29 @@ for (const isPublic of [true, false])
 
 story('slides drop a champion’s card or figure that is hidden after they were sent', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
+  await lead.post(talk, { slide: 'champions', way: 'restore', once: crypto.randomUUID() });
+  const adding = (await lead.get(`${talk}/ajout`)).form(slideWords.save);
+  await lead.send(adding, { title: 'Le paysage', shows: 'landscape' });
   const { clerk, base } = await taken(world, lead, true);
   const { deck } = await storedRow(world, 'council.item_slides');
-  const rank = deck.slides.findIndex((one) => one.kind === 'profiles');
-  const [hidden, other] = deck.slides[rank].items.map((one) => one.name);
-  await sqlOn(world, `update register.actor set visibility = 'team' where name = $1`, [hidden]);
-  const { figures } = deck.slides[rank].items[1];
-  await hideAllFigures(world, lead, other);
+  const rank = deck.slides.findIndex((one) => one.role === 'companies');
+  const [hidden, other] = deck.slides[rank].block.items;
+  await sqlOn(world, `update register.actor set visibility = 'team' where name = $1`, [hidden.name]);
+  await hideAllFigures(world, lead, other.name);
   await convene(clerk, base);
-  const shown = (await world.visitor().get(`${base}/points/1/diapositives/${rank + 1}`)).text;
-  assert.ok(
-    !shown.replace(/\s/g, ' ').includes(`${figures[0].value} ${figures[0].label}`.replace(/\s/g, ' ')),
-  );
+  const slideAt = (at: number) => world.visitor().get(`${base}/points/1/diapositives/${at + 1}`);
+  (await slideAt(rank)).shows(other.name).lacks(other.facts[0].value);
   const file = await world.visitor().download(`${base}/points/1/diapositives.pdf`);
   assert.deepEqual(
-    [hidden, other].map((name) => pdfText(file).includes(name)),
+    [hidden, other].map(({ name }) => pdfText(file).includes(name)),
     [false, true],
   );
-  assert.match(pdfText(file), /de la recherche aux usages.*Avalun/s);
+  const landscape = await slideAt(deck.slides.findIndex((one) => one.title === 'Le paysage'));
+  const [, encoded] = landscape
+    .lacks(hidden.name)
+    .root.querySelector('.slide image')
+    .getAttribute('href')
+    .split(',');
+  const svg = Buffer.from(encoded, 'base64').toString();
+  assert.deepEqual([svg.includes(hidden.name), svg.includes('Avalun')], [false, true]);
 });

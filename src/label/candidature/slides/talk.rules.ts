@@ -1,70 +1,125 @@
 // The talk: Totem's proposals, as the team arranged them.
+import type { Lang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
+import type { Block } from '#kit/blocks/block.ts';
 import { canonicalJson } from '#kit/formats/canonical-json.ts';
-import type { Slide, SlideDeck } from '#kit/pdf/slides.ts';
-import { isOwn, type Plan, type PlannedSlide, withProposals } from './plan.rules.ts';
-import type { Proposal } from './proposals.rules.ts';
+import type { SlideDeck, SlideOf } from '#kit/pdf/slides.ts';
+import { coverKey, isOwn, type PlannedSlide, type SlideWords, wordsIn } from './plan.rules.ts';
+
+export type TalkSlide = SlideOf<'cover' | 'points' | 'block'>;
+
+export interface Proposal {
+  readonly key: string;
+  readonly slide: TalkSlide;
+  /** Zero for a slide that is kept for questions. */
+  readonly minutes: number;
+  /** What to say. */
+  readonly notes: string;
+  /** How its values are counted, for the slide on the method. */
+  readonly method?: string;
+  /** Its title is a finding's sentence, whose figures follow the data. */
+  readonly isFinding?: boolean;
+  /** Its time counts as spent on the project and the decision. */
+  readonly isOnProject?: boolean;
+  /** It is in the talk only if the team adds it. */
+  readonly isOptional?: boolean;
+}
 
 export interface TalkPart extends Proposal {
-  readonly title: string;
   readonly planned: PlannedSlide;
+  /** What it showed has no data today. */
+  readonly isGone: boolean;
+  /** Its values have changed since the team wrote its title or its notes. */
+  readonly isStale: boolean;
 }
 
-export interface Talk {
-  readonly parts: readonly TalkPart[];
-  readonly removed: readonly TalkPart[];
-  /** The keys of all that Totem proposes today. */
-  readonly proposed: readonly string[];
-  /** What the team projects and downloads. */
-  readonly wholeDeck: SlideDeck;
-  /** It holds no note and quotes no answer, so it can be sent to a council, which publishes it. */
-  readonly deck: SlideDeck;
+/** The block's note is left to the slide on the method. */
+export function blockSlide({ note: _, ...block }: Block, title = block.title): SlideOf<'block'> {
+  return { kind: 'block', title, block, source: '' };
 }
 
-function ownSlide({ title = '', figures = [], text = '', source = '' }: PlannedSlide): Slide {
-  return figures.length > 0
-    ? { kind: 'figures', title, items: figures.map((one) => ({ ...one, note: '' })), remark: text, source }
-    : { kind: 'points', title, items: text.split(/\s*\n\s*/), source };
+export function sentences(...parts: readonly (string | false | null | undefined)[]): string {
+  return parts
+    .flatMap((part) => part || [])
+    .map((part) => (/[.!?…]$/.test(part) ? part : `${part}.`))
+    .join(' ');
 }
 
-/** In the plan's order, with the team's titles, times and notes. */
-export function partsOf(stored: Plan, proposals: readonly Proposal[]): TalkPart[] {
-  return withProposals(
-    stored,
-    proposals.map(({ key }) => key),
-  ).flatMap((planned) => {
-    const proposal: Proposal | undefined = isOwn(planned.key)
-      ? { key: planned.key, slides: [ownSlide(planned)], minutes: 2, notes: [] }
-      : proposals.find(({ key }) => key === planned.key);
-    if (!proposal) return [];
-    const slides = proposal.slides.map((slide) => ({
-      ...(proposal.isExcerpt && planned.text ? ownSlide(planned) : slide),
-      title: (!proposal.isFinding && planned.title) || slide.title,
-    }));
-    const notes = [planned.notes ?? '', ...proposal.notes].filter(Boolean);
-    return {
-      ...proposal,
-      slides,
-      title: slides[0]?.title ?? '',
-      minutes: planned.minutes ?? proposal.minutes,
-      notes,
-      planned,
-    };
-  });
+/** Cells are separated by tabs, as a spreadsheet pastes them, or else by semicolons. */
+export function pastedRows(text: string): string[][] {
+  const separator = text.includes('\t') ? '\t' : ';';
+  const [head = [], ...rows] = text
+    .split(/\r?\n/)
+    .filter((line) => line.trim() !== '')
+    .map((line) => line.split(separator).map((cell) => cell.trim()));
+  return [head, ...rows];
 }
 
-/** The speaker's text for each slide of the deck. */
-export function slideNotes({ parts }: Talk): string[] {
-  return parts.flatMap(({ slides, notes }) =>
-    slides.map(({ definition }, at) => [...(at === 0 ? notes : []), definition].filter(Boolean).join('\n\n')),
-  );
-}
-
-/** Totem's sources name the day on which they were read, which is no change. */
-export function deckHash({ slides }: SlideDeck): string {
-  const undated = slides.map((slide) => ({
-    ...slide,
-    source: slide.source.replace(/, \d\S*\s\S+\s\d{4}\.$/, ''),
+function ownBlock({ shows, figures = [], table = '', picture, alt = '' }: SlideWords): Block | null {
+  if (shows === 'own-picture' && picture)
+    return { kind: 'picture', title: '', image: picture, alt, items: [] };
+  if (shows === 'own-table') {
+    const [head = [], ...rows] = pastedRows(table);
+    return { kind: 'table', title: '', head, rows: rows.map((cells) => ({ cells })) };
+  }
+  const items = figures.map(({ label, value: text }) => ({
+    label,
+    value: { precision: 'stored', amount: null, unit: null, text } as const,
   }));
-  return sha256(canonicalJson(JSON.parse(JSON.stringify(undated))));
+  return items.length > 0 ? { kind: 'figures', title: '', items } : null;
+}
+
+/** A block that it takes from a proposal keeps its caveat and its source. */
+function ownSlide(words: SlideWords, shown: TalkSlide | undefined): TalkSlide {
+  const { title = '', text = '', source = '' } = words;
+  const block = ownBlock(words);
+  const slide = shown ?? (block && blockSlide(block));
+  if (!slide) return { kind: 'points', title, items: text.split(/\s*\n\s*/).filter(Boolean), source };
+  const both = (one = '', other = ''): string => [one, other].filter(Boolean).join(' ');
+  return { ...slide, title, remark: both(text, slide.remark), source: both(source, slide.source) };
+}
+
+/** The key of the proposal from which a slide takes its values, if any. */
+export function sourceKey({ key, shows }: Pick<PlannedSlide, 'key' | 'shows'>): string | null {
+  if (!isOwn(key)) return key;
+  return shows === undefined || isOwn(shows) ? null : shows;
+}
+
+function hashOf(value: unknown): string {
+  return sha256(canonicalJson(JSON.parse(JSON.stringify(value))));
+}
+
+/** A hash of the values under a title. A translation also rests on the French texts. */
+export function basisOf(planned: PlannedSlide, proposal: Proposal | undefined, lang: Lang): string {
+  const { title, figures, table, text } = planned;
+  const french = lang === 'en' && isOwn(planned.key) && { title, figures, table, text };
+  const values = proposal && planned.key !== coverKey && { ...proposal.slide, source: '' };
+  return hashOf([values, french]).slice(0, 16);
+}
+
+/** With the team's title, time and notes. */
+export function partOf(planned: PlannedSlide, proposals: readonly Proposal[], lang: Lang): TalkPart {
+  const { key } = planned;
+  const words = wordsIn(planned, lang);
+  const proposal = proposals.find((one) => one.key === sourceKey(planned));
+  const isTeams = isOwn(key) || !proposal;
+  const slide = isTeams
+    ? ownSlide(words, proposal?.slide)
+    : { ...proposal.slide, title: (!proposal.isFinding && words.title) || proposal.slide.title };
+  const hasWritten = Boolean(words.title || words.notes) && words.basis !== undefined;
+  return {
+    ...proposal,
+    key,
+    slide,
+    minutes: words.minutes ?? (isTeams ? 2 : proposal.minutes),
+    notes: words.notes || (proposal?.notes ?? ''),
+    planned,
+    isGone: !proposal && sourceKey(planned) !== null,
+    isStale: hasWritten && words.basis !== basisOf(planned, proposal, lang),
+  };
+}
+
+/** The day on which the directory was read is no change. */
+export function deckHash({ slides }: SlideDeck): string {
+  return hashOf(slides.map((slide) => (slide.isCounted ? { ...slide, source: '' } : slide)));
 }

@@ -1,18 +1,20 @@
 import assert from 'node:assert/strict';
-import { saveForm } from '../../../../test/harness/actor-steps.ts';
 import { writeAnswer } from '../../../../test/harness/dossier-steps.ts';
 import { hideAllFigures } from '../../../../test/harness/hide-figures.ts';
 import { sqlOn } from '../../../../test/harness/other-file.ts';
 import { pdfText } from '../../../../test/harness/pdf-text.ts';
 import { pptxText } from '../../../../test/harness/pptx-text.ts';
+import { pictureFile } from '../../../../test/harness/rich-answer-steps.ts';
+import { storePlan } from '../../../../test/harness/store-plan.ts';
 import { uploadLetter } from '../../../../test/harness/support-steps.ts';
 import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
 import { onPeople, story } from '../../../../test/harness/world.ts';
 import { externalWords } from '../../elsewhere/external/messages.ts';
 import { externalCallsPath } from '../candidatures/navigation.component.tsx';
-import { slideWords as w } from './messages.ts';
+import { slideRefusals, slideWords as w } from './messages.ts';
 
-const dossier = '/candidatures/digital-grenoble-repetition';
+const slug = 'digital-grenoble-repetition';
+const dossier = `/candidatures/${slug}`;
 const talk = `${dossier}/dossier/presentation`;
 
 const titlesOn = (page: SeenPage): string[] =>
@@ -37,10 +39,9 @@ onPeople(
       callName: 'Industrie',
       questions: 'Principes ?',
     });
-    await writeAnswer(lead, path.replace(/\/dossier$/, ''), 'principes', 'Une halle.\n\n- Un **four**');
     const own = `${path}/presentation`;
     const request = 'Nous vous demandons de retenir cette candidature';
-    (await lead.get(own)).shows('2 diapositives · 3 minutes sur 20').shows(w.noFinding);
+    (await lead.get(own)).shows('2 diapositives · 3 minutes sur 20', w.noFinding, w.completePlan);
 
     const slide = {
       title: 'Trois usines',
@@ -54,7 +55,13 @@ onPeople(
     assert.match(pptxText(await lead.download(`${own}.pptx`), /slide2\.xml$/), /Trois usines\n=1\+1\n<&>/);
 
     const edit = added.root.querySelector('a[href*="cle=own-"]')?.getAttribute('href') ?? '';
-    (await lead.send((await lead.get(edit)).form(w.save), { title: 'Deux usines', minutes: '4' }))
+    (
+      await lead.send((await lead.get(edit)).form(w.save), {
+        title: 'Deux usines',
+        minutes: '4',
+        notes: 'Lentement.',
+      })
+    )
       .shows('7 minutes sur 20')
       .shows('=1+1');
     assert.deepEqual(titlesOn(await press(lead, own, 'Deux usines', 'down')), [
@@ -64,89 +71,91 @@ onPeople(
     ]);
     const notes = async (rank: number): Promise<string> =>
       pptxText(await lead.download(`${own}.pptx`), new RegExp(`notesSlide${rank}\\.xml$`));
-    assert.match(await notes(2), /Une halle\.\n– Un four/);
+    assert.match(await notes(2), /Nous vous demandons de retenir cette candidature\. Merci/);
     assert.deepEqual(titlesOn(await press(lead, own, request, 'remove')), ['Brume', 'Deux usines']);
-    assert.match(await notes(1), /Une halle\.\n– Un four/);
-    await press(lead, own, 'Deux usines', 'remove');
+    assert.match(await notes(2), /Lentement/);
+    (await press(lead, own, 'Deux usines', 'remove')).shows('Lentement.');
     (await press(lead, own, 'Deux usines', 'delete')).lacks('Deux usines');
     assert.deepEqual(titlesOn(await press(lead, own, request, 'restore')), ['Brume', request]);
     assert.equal((await lead.get(edit)).status, 404);
   },
 );
 
-story('the governance has a slide of whole sentences, with its answer as notes', async (world) => {
-  const lead = await world.enter('mandate/territory-lead');
-  const claim = 'Des fondateurs dirigent le comité';
-  const answer = `${claim}. Mme A. Roux le préside avec 14 membres. Il a 3 collèges.\n\nEn 2027, deux salariés arrivent.`;
-  await writeAnswer(lead, dossier, 'gouvernance', answer);
-  const rank = titlesOn(await lead.get(`${talk}?conseil=aucun`)).indexOf(claim) + 1;
-  const file = await lead.download(`${talk}.pptx?conseil=aucun`);
-  const slide = pptxText(file, new RegExp(`/slide${rank}\\.xml$`));
-  assert.match(slide, /comité\nMme A\. Roux le préside avec 14 membres\.\nEn 2027, deux/);
-  assert.match(pptxText(file, new RegExp(`notesSlide${rank}\\.xml$`)), /Il a 3 collèges/);
-  assert.match(pptxText(file, /slides\//), new RegExp(`La gouvernance\n${claim}`));
-});
+story(
+  'a dossier’s table becomes a slide as it was typed, and its title is flagged when it changes',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const write = (amount: string) =>
+      writeAnswer(
+        lead,
+        dossier,
+        'gouvernance',
+        `Nous ne demanderons pas 2 M€.\n\n| Qui | M€ |\n|--|--|\n| Totalis | ${amount} |\n| Total | −12 % |`,
+      );
+    await write('1.25');
+    (await lead.get(talk)).lacks('Totalis');
+    const key = 'table-gouvernance-1';
+    await lead.post(talk, { slide: key, way: 'restore', once: crypto.randomUUID() });
+    const save = async (answers: Record<string, string>) =>
+      lead.send((await lead.get(`${talk}/modifier?cle=${key}`)).form(w.save), answers);
+    (await save({ title: 'Totalis paie', notes: 'Remercier Totalis.' })).lacks(w.stale);
+    const slides = pptxText(await lead.download(`${talk}.pptx`), /slides\//);
+    assert.match(slides, /Totalis paie\nQui\nM€\nTotalis\n1\.25\nTotal\n−12\s%/);
+    assert.doesNotMatch(slides, /demanderons/);
 
-story('a slide keeps a sign, a range and a year as they were typed', async (world) => {
-  const lead = await world.enter('mandate/territory-lead');
-  const lines = [
-    'Le coût baisse de −12 % par an.',
-    'Le besoin est entre 2 et 3 M€.',
-    '2014.\u034f Le siège réunit 5 salariés.',
-  ];
-  await writeAnswer(lead, dossier, 'gouvernance', ['Le bureau décide.', ...lines].join('\n\n'));
-  const slides = pptxText(await lead.download(`${talk}.pptx?conseil=aucun`), /slides\//).replaceAll(
-    /\s/g,
-    ' ',
-  );
-  assert.ok(slides.includes(`Le bureau décide ${lines.join(' ').replace('\u034f', '')}`), slides);
-});
+    await write('0.5');
+    (await lead.get(talk)).shows(w.stale);
+    (await save({})).lacks(w.stale);
+    const open = (await lead.get(`${talk}/modifier?cle=${key}`)).form(w.save);
+    await writeAnswer(lead, dossier, 'gouvernance', 'Sans tableau.');
+    (await lead.get(talk)).shows(w.gone, 'Remercier Totalis.');
+    (await lead.send(open, { notes: 'Et la Région.' })).shows(w.gone, 'Et la Région.');
+  },
+);
 
-story('an answer’s table or headings make its slide, and the team can replace them', async (world) => {
-  const lead = await world.enter('mandate/territory-lead');
-  const slides = async (answer: string) => {
-    await writeAnswer(lead, dossier, 'gouvernance', `Le bureau décide. Voir ci-dessous.\n\n${answer}`);
-    return pptxText(await lead.download(`${talk}.pptx?conseil=aucun`), /slides\/|charts\//);
-  };
-  const people = await slides(
-    '| Nom | Rôle | Voix |\n|--|--|--|\n| Roux | Préside | 2 |\n| Blanc | Compte | 1 |',
-  );
-  assert.match(people, /Roux\nPréside · Voix\s: 2\nBlanc/);
-  assert.doesNotMatch(people, /ci-dessous/);
-  assert.match(people, /\nNom\n/);
-  const sums = await slides(
-    '| Qui | Part |\n|--|--|\n| Zville | 731 € |\n| Zrégion | 69 € |\n| Total | 800 € |',
-  );
-  assert.match(sums, /Qui · Part/);
-  assert.ok(sums.includes('Zrégion') && !sums.includes('800 €'));
-  assert.match(
-    await slides('# Un\n\nLe premier agit. Seul.\n\n# Deux\n\nLe second suit.'),
-    /Un\nLe premier agit\.\nDeux/,
-  );
-  await saveForm(lead, `${talk}/modifier?cle=governance`, { text: 'Nos propres mots' }, w.save.fr);
-  const own = pptxText(await lead.download(`${talk}.pptx`), /slides\//);
-  assert.match(own, /Le bureau décide\nNos propres mots/);
-});
+story(
+  'the team’s own slide takes a table, a picture, a block or many lines, in two languages',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    await storePlan(world.ctx, slug);
+    const add = async (answers: Record<string, string | File>) =>
+      lead.send((await lead.get(`${talk}/ajout`)).form(w.save), answers);
+    const refused = await add({ title: 'Halles', shows: 'own-table', table: 'Lieu;m²' });
+    assert.deepEqual(refused.refusals(slideRefusals), { table: 'TABLE_EMPTY' });
+    await lead.send(refused.form(w.save), { table: '\tm²\nHalle; nord\t2 500' });
+    await add({ title: 'Le site', shows: 'own-picture', alt: 'Une verrière', files: await pictureFile() });
+    await add({ title: 'Presque bouclé', shows: 'plan-funders', minutes: '0' });
+    const lines = Array.from({ length: 50 }, (_, at) => `L${at + 10}`);
+    const page = await add({ title: 'Lignes', text: lines.join('\n') });
+    page.shows('Halle; nord', 'Une verrière');
+    assert.ok(page.root.querySelector('ol.talk-slides image[href^="data:image/jpeg"]'));
+    const printed = pdfText(await lead.download(`${talk}.pdf`));
+    assert.ok(lines.every((line) => printed.includes(line)));
+    assert.match(printed, /Il est proposé.*Presque bouclé.{0,200}En nature, à part/s);
 
-story('the notes hold each answer whole, and neither file names what is hidden', async (world) => {
+    const english = await lead.follow(page, w.english);
+    assert.match(titlesOn(english)[1], /^We ask you for /);
+    const edit = english.root.querySelector('a[href*="cle=own-"]')?.getAttribute('href') ?? '';
+    const translated = await lead.send((await lead.get(edit)).form(w.save), { title: 'Halls' });
+    assert.ok(titlesOn(translated).includes('Halls') && titlesOn(await lead.get(talk)).includes('Halles'));
+  },
+);
+
+story('neither file names what is hidden', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
-  const answer = `${'Le comité se réunit chaque mois. '.repeat(60)}Fin.`;
-  await writeAnswer(lead, dossier, 'gouvernance', answer);
   await uploadLetter(lead, dossier, 'Abeille Fidèle', { listed: true });
   await uploadLetter(lead, dossier, 'Atelier Discret', { listed: false });
-  const before = await lead.download(`${talk}.pptx`);
-  const notes = pptxText(before, /notesSlide/);
-  assert.ok(notes.includes(answer));
-  const [, first = '', second = '', figure = ''] =
-    /^1\. (.+?) · .*\n2\. (.+?) · fonds levés\s: ([^·\n]+€)/m.exec(notes) ?? assert.fail(notes);
+  const page = await lead.post(talk, { slide: 'champions', way: 'restore', once: crypto.randomUUID() });
+  const cards = page.root.querySelectorAll('#diapositive-champions .talk-notes p').map((one) => one.text);
+  const [[, first], [, second, figure]] = cards.flatMap((line) => [
+    ...line.matchAll(/^(.+?)\s: .*fonds levés\s: ([^·]+€)/g),
+  ]);
 
   await sqlOn(world, `update register.actor set visibility = 'team' where name = $1`, [first]);
   await hideAllFigures(world, lead, second);
-  await writeAnswer(lead, dossier, 'gouvernance', 'Un comité.');
   const after = pptxText(await lead.download(`${talk}.pptx`));
-  assert.ok(!after.includes(`${second} · fonds levés\u00a0: ${figure}`));
   for (const text of [after, pdfText(await lead.download(`${talk}.pdf`))]) {
     assert.match(text, /Abeille Fidèle/);
-    assert.ok(!text.includes('Discret') && !text.includes(first));
+    assert.ok(!text.includes('Discret') && !text.includes(first) && !text.includes(figure));
   }
 });

@@ -67,7 +67,7 @@ export const forms = {
   answer: {
     route: `${dossier}/questions/:key`,
     fields: {
-      text: marked('Réponse Églantine', examinersAnd('talkPptx')),
+      text: marked('Réponse Églantine', examiners),
       ready: unmarked('It tells the team that the answer is finished.', true),
     },
   },
@@ -103,7 +103,7 @@ export const forms = {
       sourceTitleFr: marked('Enquête Jonquille', keyFigure),
       sourceTitleEn: marked('Badger survey', citation),
       sourcePublisher: marked('Institut Kermès', keyFigure),
-      sourceUrl: marked('https://lilas.invalid/', examinersAnd('council', 'talkPptx')),
+      sourceUrl: marked('https://lilas.invalid/', examinersAnd('council')),
       sourcePublished: marked('2025-02', citation, 'février 2025'),
       mark: marked('P', examiners, /Jonquille rapporté|acteurs\. Chiffre rapporté/),
       standing: marked(
@@ -222,7 +222,7 @@ export const forms = {
     route: `${dossier}/notes`,
     fields: {
       council: unmarked('It is the owner of the council’s pledge, which is marked.', council),
-      project: marked('Projet Orchidée', only(['council', 'talkPptx'])),
+      project: marked('Projet Orchidée', only(['council'])),
       'pledges-1-wording': marked('Financer le salon Pivoine', councilPledge),
       'pledges-1-kind': unmarked('Money is shown by its amount.', 'cash'),
       'pledges-1-amount': marked('85 463', councilPledge),
@@ -235,6 +235,10 @@ export const forms = {
       title: marked('Ambition Magnolia', onSlide),
       'figures-1-value': marked('96 571', onSlide),
       'figures-1-label': marked('ateliers Capucine', onSlide),
+      shows: unmarked('It chooses what the slide shows.'),
+      table: unmarked('A slide shows figures or a table: see talk.story.test.ts.'),
+      files: unmarked('A picture has no text.'),
+      alt: unmarked('A PDF’s alternative texts are not in its text.'),
       text: marked('Texte Primevère', onSlide),
       source: marked('Étude Anémone', onSlide),
       minutes: unmarked('Only the team’s page adds up the time.'),

@@ -19,7 +19,7 @@ import type { NamedPicture } from './canvas.component.tsx';
 import { type PlacedBox, placeBoxes, type Rectangle, sizes } from './landscape-layout.rules.ts';
 import { AreaLink, type Canvas, type CanvasSize, canvasSizes, Icon, NameLink } from './names.component.tsx';
 
-export const bandColours: Readonly<Record<Band<unknown>['key'], string>> = {
+const bandColours: Readonly<Record<Band<unknown>['key'], string>> = {
   domain: '#b4472a',
   software: '#0e7a74',
   hardware: '#1c4a5a',

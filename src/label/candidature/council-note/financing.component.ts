@@ -1,0 +1,92 @@
+// The plan in a council's papers, which are in French. Each function takes that council's `councilPlan`.
+import type { Block } from '#kit/blocks/block.ts';
+import { blockTable, labelled } from '#kit/blocks/text.ts';
+import { exactValue, type Value, valueText } from '#kit/blocks/value.ts';
+import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
+import type { Plan } from '../../model/plan.rules.ts';
+import { planBlock } from '../plan/blocks.component.ts';
+import { planSums, ratioOf, yearTotalOf } from '../plan/sums.rules.ts';
+import { councilAmounts } from './financing.rules.ts';
+
+type Table = Extract<PdfBlock, { kind: 'table' }>;
+
+/** Beyond this many actions, their descriptions would not fit in an agenda item's note. */
+const describedMax = 30;
+
+function tableOf(block: Block, caption: string): Table {
+  const { head, rows } = blockTable(block, 'fr');
+  const texts = rows.map(({ cells: [name = '', ...cells], isTotal }) => [
+    isTotal ? name.toUpperCase() : name,
+    // With a dash in it, a column would not be aligned as numbers.
+    ...cells.map((text) => (text === '–' ? '' : text)),
+  ]);
+  return { kind: 'table', caption, head, rows: texts };
+}
+
+/** A clerk's texts have no tables, so each row becomes a line. */
+export function tableLines({ head, rows }: Table): string[] {
+  return rows.flatMap(([name = '', ...cells]) => {
+    const texts = cells.flatMap((text, at) => {
+      if (text === '') return [];
+      return cells.length > 1 ? `${text} (${head[at + 1]?.toLowerCase()})` : text;
+    });
+    return texts.length > 0 ? labelled(name, texts.join('\u00a0; '), 'fr') : [];
+  });
+}
+
+export function actionTables(plan: Plan): PdfBlock[] {
+  const isDescribed = plan.actions.length <= describedMax;
+  // The finding that an action answers may not be public.
+  const actions = plan.actions.map((one) => ({
+    ...one,
+    finding: null,
+    description: isDescribed ? one.description : '',
+  }));
+  const block = planBlock('actions', { ...plan, actions }, 'fr');
+  if (!block) return [];
+  const table = { ...tableOf(block, block.title), head: ['Action', 'Contenu'] };
+  const ambition = plan.ambition && labelled('Ambition', plan.ambition, 'fr');
+  return ambition ? [{ kind: 'paragraph', text: ambition }, table] : [table];
+}
+
+/** Commitments without an action are not yet a financing plan. */
+function budgetOf(plan: Plan): Block | null {
+  return plan.actions.length > 0 ? planBlock('budget', plan, 'fr') : null;
+}
+
+export function financingTable(plan: Plan): Table | null {
+  const budget = budgetOf(plan);
+  return budget && tableOf(budget, 'Dépenses et financements prévus, en numéraire');
+}
+
+/** A share is given only where every amount is known. */
+function shareTables(plan: Plan, council: string): Table[] {
+  const amounts = councilAmounts(plan, 'cash');
+  if (amounts.length === 0) return [];
+  const sums = planSums(plan);
+  const row = (name: string, amount: Value, costs: Value): string[] => {
+    const share = sums.councilShare === null ? null : ratioOf(amount, costs);
+    return [
+      name,
+      valueText(amount, 'fr', 'full'),
+      share === null ? '' : valueText(exactValue(share, 'share'), 'fr'),
+    ];
+  };
+  const years = sums.years.map(({ year, costs }) => row(String(year), yearTotalOf(amounts, year), costs));
+  return [
+    {
+      kind: 'table',
+      caption: labelled('Part de la collectivité', council, 'fr'),
+      head: ['Année', 'En numéraire', 'Part des dépenses'],
+      rows: [...years, row('Total', sums.council, sums.costs)],
+    },
+  ];
+}
+
+export function financingBlocks(plan: Plan, council: string): PdfBlock[] {
+  const table = financingTable(plan);
+  if (!table) return [];
+  const caveat = budgetOf(plan)?.caveat;
+  const caveats: PdfBlock[] = caveat ? [{ kind: 'paragraph', text: caveat }] : [];
+  return [table, ...caveats, ...shareTables(plan, council)];
+}
