@@ -1,10 +1,12 @@
 import { inLang } from '#kit/base/i18n.ts';
+import { sha256 } from '#kit/base/ids.ts';
+import type { Item, Profile } from '#kit/blocks/block.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { download } from '#kit/http/answers.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
-import type { CompanySheet } from '#kit/pdf/brochure.ts';
+import { type BlockPart, blockPart, type DocumentPart, printedFigure } from '#kit/pdf/designed-document.ts';
 import { renderHandout } from '#kit/pdf/handout.ts';
 import {
   brochureLetterhead,
@@ -29,46 +31,58 @@ const qrLengthMax = 400;
 const yearsDrawn = 5;
 
 /** One known year would only repeat its figure. */
-function chartsOf({ champion, day, lang }: Sheet): CompanySheet['charts'] {
+function chartsOf({ champion, day, lang }: Sheet): BlockPart[] {
   return headlineTypes.flatMap((type) => {
     const years = yearTotals([champion.facts], type, day);
-    const bars = years
+    const items = years
       .slice(0, years.findLastIndex((one) => one.total !== null) + 1)
       .slice(-yearsDrawn)
-      .map((one) => ({
-        label: String(one.year),
-        value: one.total === null ? null : Number(one.total),
-        text: yearText(type, one, lang) ?? '–',
-      }));
-    const known = bars.filter((one) => one.value !== null);
-    return known.length > 1 ? { title: headlineWords[type][lang], bars } : [];
+      .map((one): Item => {
+        const amount = one.total === null ? null : Number(one.total);
+        const text = yearText(type, one, lang) ?? '–';
+        return { label: String(one.year), value: { precision: 'stored', amount, unit: null, text } };
+      });
+    const known = items.filter((one) => one.value.amount !== null);
+    return known.length > 1
+      ? blockPart({ kind: 'chart', shape: 'bars', title: headlineWords[type][lang], items })
+      : [];
   });
 }
 
-function companyBlock(sheet: Sheet): CompanySheet {
+function companyParts(sheet: Sheet): DocumentPart[] {
   const { champion, logo, url, lang } = sheet;
   const w = inLang(showcaseWords, lang);
   const summary = summaryIn(champion.actor, lang);
   const rounds = roundRows(sheet).map((cells) => cells.filter(Boolean).join(' · '));
-  return {
-    kind: 'company',
-    profile: {
-      name: champion.fictitious ? `${champion.name} (${w.fictitious.toLowerCase()})` : champion.name,
-      logo,
-      initials: monogramOf(champion.name).letters,
-      badge: '',
-      detail: '',
-      text: shortened(summary?.text ?? '', 400),
-      lang: summary?.lang ?? lang,
-    },
-    facts: [...factsOf(sheet), ...(rounds.length > 0 ? [{ label: w.rounds, value: rounds.join('\n') }] : [])],
-    figures: (['round', 'headcount'] as const).flatMap((type) => {
-      const { label, value } = headlineText(champion.headlines[type], lang);
-      return value === null || champion.headlines[type].quantity === null ? [] : { label, value };
-    }),
-    charts: chartsOf(sheet),
-    sources: [w.sources, ...citationsOf(sheet), url].join(' · '),
+  const figures = (['round', 'headcount'] as const).flatMap((type) => {
+    const { label, value } = headlineText(champion.headlines[type], lang);
+    return value === null || champion.headlines[type].quantity === null
+      ? []
+      : printedFigure({ label, value });
+  });
+  const profile: Profile = {
+    name: champion.fictitious ? `${champion.name} (${w.fictitious.toLowerCase()})` : champion.name,
+    initials: monogramOf(champion.name).letters,
+    ...(logo && { image: { sha256: sha256(logo), format: 'png' } }),
+    text: shortened(summary?.text ?? '', 400),
+    textLang: summary?.lang ?? lang,
+    facts: [
+      ...figures,
+      ...factsOf(sheet),
+      ...(rounds.length > 0 ? [{ label: w.rounds, value: rounds.join('\n') }] : []),
+    ],
   };
+  const note = [w.sources, ...citationsOf(sheet), url].join(' · ');
+  const charts = chartsOf(sheet);
+  return [
+    {
+      kind: 'block',
+      block: { kind: 'profiles', title: '', items: [profile], note },
+      hasHeadings: true,
+      keepWithNext: charts.length > 0,
+    },
+    ...(charts.length > 0 ? [{ kind: 'row', parts: charts } as const] : []),
+  ];
 }
 
 /** GET /territoire/ma-liste.pdf?company=<slug>&company=<slug>: the companies in this order, one after the other. */
@@ -83,7 +97,7 @@ export const downloadBooklet: Screen = async (visit) => {
   const url = site.publicUrl + visit.href(withCompanies(shortlistPath, slugs));
   const pdf = await renderHandout(
     {
-      layout: 'brochure',
+      layout: 'designed',
       standard: 'ua-1',
       lang,
       title: w.title,
@@ -92,8 +106,7 @@ export const downloadBooklet: Screen = async (visit) => {
       ...(url.length <= qrLengthMax && { coverLink: url }),
       meta: [{ label: '', value: w.subtitle(sheets.length, formatPartialDate(day, lang)) }],
       blocks: [
-        { kind: 'endOfBrief' },
-        ...sheets.map(companyBlock),
+        ...sheets.flatMap(companyParts),
         {
           kind: 'contact',
           title: w.meet,
@@ -102,6 +115,7 @@ export const downloadBooklet: Screen = async (visit) => {
           lines: [{ text: w.online, link: url }],
         },
       ],
+      images: new Map(sheets.flatMap(({ logo }) => (logo ? [[sha256(logo), logo]] : []))),
       footer: '',
       at: new Date(`${day}T00:00:00Z`),
     },

@@ -39,7 +39,6 @@ function Block({ block, top }: { block: PdfBlock; top: number }) {
         </dl>
       );
     case 'figures':
-    case 'chart':
       return <Block block={{ kind: 'facts', rows: asFacts(block) }} top={top} />;
     case 'table':
       return <BlockTable table={block} />;

@@ -73,7 +73,7 @@ function mark({ image, initials = '', tone }: Profile, square: Area, { files }: 
 }
 
 /** From the header of a PNG, or from the frame of a JPEG. */
-function pixelsOf(bytes: Buffer): { width: number; height: number } {
+export function pixelsOf(bytes: Buffer): { width: number; height: number } {
   if (bytes[0] !== 0xff) return { width: bytes.readUInt32BE(16), height: bytes.readUInt32BE(20) };
   let at = 2;
   while (![0xc0, 0xc1, 0xc2].includes(bytes.readUInt8(at + 1))) at += 2 + bytes.readUInt16BE(at + 2);

@@ -47,6 +47,34 @@ function colouredItems(chart: Chart, { lang, highlight }: DrawingStyle): ChartGr
   }));
 }
 
+/** In a card beside others, on a page. */
+const isNarrow = (area: Area, size: number): boolean => area.h === Infinity && area.w < 30 * size;
+
+/** Each label and its value, above a thin bar. */
+function thinBars(chart: Chart, area: Area, style: DrawingStyle): Drawing {
+  const { size } = style;
+  const scale = chartScale(chart);
+  return inGrid(colouredItems(chart, style), area, 1, 0.5 * size, (item, { x, y, w }) => {
+    const textWidth = Math.min(0.55 * w, widest([item.text], size, true));
+    const label = written(joined(item.label, item.note), { x, y, w: w - textWidth - 0.4 * size }, size, {
+      isBold: item.isHighlighted ?? false,
+    });
+    const text = written(item.text, { x: x + w - textWidth, y, w: textWidth }, size, {
+      isBold: true,
+      align: 'right',
+    });
+    const top = Math.max(label.h, text.h) + 0.15 * size;
+    const [start, length] = span(item, scale, w);
+    const bar = box(
+      { x: x + start, y: y + top, w: length, h: 0.6 * size },
+      item.colour,
+      Math.min(2, length / 2),
+      item.isMissing,
+    );
+    return { height: top + 0.6 * size, shapes: [label, text, ...(length > 0 ? [bar] : [])] };
+  });
+}
+
 export function bars(chart: Chart, area: Area, style: DrawingStyle): Drawing {
   const { size } = style;
   const items = colouredItems(chart, style);
@@ -67,6 +95,7 @@ export function bars(chart: Chart, area: Area, style: DrawingStyle): Drawing {
       true,
     ),
   );
+  if (isNarrow(area, size) && labelWidth >= 0.42 * area.w) return thinBars(chart, area, style);
   const left = area.x + labelWidth + size;
   // A few bars on a slide are thicker.
   const spare = Number.isFinite(area.h) ? area.h / items.length - 0.5 * size : 0;
@@ -105,8 +134,19 @@ function columns(chart: Chart, area: Area, style: DrawingStyle): Drawing {
   const words = items.flatMap((one) => `${one.label} ${one.text}`.split(' '));
   if (widest(words, size, true) > w) return bars(chart, area, style);
   const above = Math.max(...items.map((one) => heightOf(one.text, size, w, true))) + 0.2 * size;
-  const below =
-    Math.max(...items.map((one) => heightOf(joined(one.label, one.note), size, w, true))) + 0.4 * size;
+  const under = (
+    { label, note, isHighlighted: isBold = false }: Item,
+    x: number,
+    y: number,
+  ): Drawing<Shape> =>
+    stacked(
+      [
+        [label, size, { isBold, align: 'center' }],
+        [note, 0.75 * size, { colour: inks.soft, align: 'center' }],
+      ],
+      { x, y, w },
+    );
+  const below = Math.max(...items.map((one) => under(one, 0, 0).height)) + 0.4 * size;
   const length = Math.max(4 * size, Math.min(10 * size, area.h - above - below - 1));
   const base = area.y + above + length;
   const shapes = items.flatMap((item, at) => {
@@ -115,7 +155,7 @@ function columns(chart: Chart, area: Area, style: DrawingStyle): Drawing {
     const y = base - start - h;
     const text = { isBold: item.isHighlighted ?? false, align: 'center' } as const;
     return [
-      written(joined(item.label, item.note), { x, y: base + 0.4 * size, w }, size, text),
+      ...under(item, x, base + 0.4 * size).shapes,
       ...(h > 0
         ? [box({ x: x + 0.12 * w, y, w: 0.76 * w, h }, item.colour, Math.min(3, h / 2), item.isMissing)]
         : []),
@@ -174,6 +214,21 @@ function steps({ items }: Chart, area: Area, { lang, size }: DrawingStyle): Draw
     const left = { ...row, x: row.x + 0.7 * size, w: head - 1.4 * size };
     const right = { ...row, x: left.x + head, w: row.w - head - 1.4 * size };
     const note = item.note ?? '';
+    if (isNarrow(area, size)) {
+      const white = { colour: inks.white };
+      const inner = { x: left.x, y: row.y + 0.45 * size, w: row.w - 1.4 * size };
+      const texts = stacked(
+        [
+          [title, size, { ...white, isBold: true }],
+          [note, 0.9 * size, white],
+        ],
+        inner,
+      );
+      return {
+        height: texts.height + 0.8 * size,
+        shapes: [box(row, toneColour(rank), 0.35 * size), ...texts.shapes],
+      };
+    }
     return {
       height: 1.2 * size + Math.max(heightOf(title, size, left.w, true), heightOf(note, 0.9 * size, right.w)),
       shapes: [
@@ -189,11 +244,11 @@ function steps({ items }: Chart, area: Area, { lang, size }: DrawingStyle): Draw
 function dots(chart: Chart, area: Area, { lang, size, highlight }: DrawingStyle): Drawing {
   const [count = 0, total = 0] = chart.items.map((one) => one.value.amount ?? 0);
   const { lit, all } = dotsOf({ count, total });
-  const perRow = all > 20 ? 20 : 10;
+  const perRow = all <= 20 ? 10 : isNarrow(area, size) ? 14 : 20;
   const step = Math.min(area.w / perRow, (all > 20 ? 2.2 : 4) * size);
   const circles = Array.from({ length: all }, (_, at) => {
     const corner = { x: area.x + (at % perRow) * step, y: area.y + Math.floor(at / perRow) * step };
-    return box({ ...corner, w: 0.82 * step, h: 0.82 * step }, at < lit ? highlight : inks.line, 0.41 * step);
+    return box({ ...corner, w: 0.82 * step, h: 0.82 * step }, at < lit ? highlight : inks.grey, 0.41 * step);
   });
   const top = Math.ceil(all / perRow) * step + 0.3 * size;
   const legend = stacked([[dotsLegend(chart, lang), size, { isBold: true }]], { ...area, y: area.y + top });
@@ -206,7 +261,7 @@ export function chart(block: Chart, area: Area, style: DrawingStyle): Drawing {
 }
 
 /** In years, from the start of its first month to the end of its last. */
-function yearsOf({ start, end }: Period): [from: number, to: number] | null {
+export function yearsOf({ start, end }: Period): [from: number, to: number] | null {
   if (start === null || end === null) return null;
   const [firstYear = 0, firstMonth = 1] = start.split('-').map(Number);
   const [lastYear = 0, lastMonth = 12] = end.split('-').map(Number);

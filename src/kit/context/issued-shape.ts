@@ -1,6 +1,6 @@
 // How a feature declares a kind of issued document: see README.md.
 import type { Lang } from '../base/i18n.ts';
-import type { Dossier } from '../pdf/dossier.ts';
+import type { DesignedDocument } from '../pdf/designed-document.ts';
 import type { Letterhead, PdfDocument } from '../pdf/pdf-document.ts';
 
 export type IssuedFormat = 'pdf' | 'docx' | 'rtf';
@@ -12,7 +12,7 @@ export interface IssuedRef {
 }
 
 export interface DocumentSource {
-  readonly document: PdfDocument | Dossier;
+  readonly document: PdfDocument | DesignedDocument;
   readonly head: Letterhead;
   /** The ids of those whose names it prints, and whom an erasure could reach. Not those who are erased already. */
   readonly nameIds?: readonly string[];

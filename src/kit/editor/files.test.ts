@@ -10,8 +10,8 @@ import { sampleLetterhead } from '../../../test/harness/letterhead.ts';
 import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
 import { pictureRows } from '../formats/picture-rows.ts';
 import { richParts } from '../formats/rich-text.ts';
+import type { DesignedDocument } from '../pdf/designed-document.ts';
 import { renderDocx } from '../pdf/docx.ts';
-import type { Dossier } from '../pdf/dossier.ts';
 import { renderPdf } from '../pdf/pdf.ts';
 import { richTextBlocks } from '../pdf/rich-text-blocks.ts';
 import { nodes } from './schema.ts';
@@ -25,8 +25,9 @@ const documents = [
 const typed = [...(await fc.sample(deepList, { seed, numRuns: 3 })), 'w000001 🚀 **w000002** ✅ 中文'].join(
   '\n\nw000003\n\n',
 );
-const dossier: Dossier = {
-  layout: 'dossier',
+const dossier: DesignedDocument = {
+  layout: 'designed',
+  cover: true,
   standard: 'ua-1',
   lang: 'fr',
   title: 'Dossier fictif',
@@ -101,7 +102,7 @@ const illustrated = documents
 const rows = pictureRows(richParts(illustrated), (part) => (part.kind === 'image' ? part : null))
   .map((row) => row.filter((part) => part.kind === 'image'))
   .filter((row) => row.length > 0);
-const album: Dossier = {
+const album: DesignedDocument = {
   ...dossier,
   blocks: [
     ...dossier.blocks.slice(0, 2),

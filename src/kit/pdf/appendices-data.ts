@@ -1,5 +1,5 @@
 // What `appendices.typ` reads.
-import type { Appendix } from './dossier.ts';
+import type { Appendix } from './designed-document.ts';
 import type { OpenFile } from './pdf-press.ts';
 
 function fileName({ sha256 }: NonNullable<Appendix['pdf']>): string {

@@ -1,4 +1,4 @@
-// The files that end a dossier. It follows `dossier.typ`. Each of their pages is scaled to fit below a line that names it.
+// The files that end a dossier. It follows `designed.typ`. Each of their pages is scaled to fit below a line that names it.
 #let appendix-page(it, rank, is-landscape: false, body) = page(
   flipped: is-landscape, margin: (x: 0.8cm, top: 0.7cm, bottom: 0.7cm), footer: none,
   {
@@ -17,7 +17,7 @@
     )
     grid(columns: 1fr, rows: (auto, 1fr), row-gutter: 0.25cm, {
       band
-      if it.pages > 0 and it.remark != "" { block(above: 0.2cm, small((it.remark,), size: 8.5pt, fill: alert)) }
+      if it.pages > 0 and it.remark != "" { block(above: 0.2cm, small(it.remark, size: 8.5pt, fill: alert)) }
     }, body)
   },
 )

@@ -2,8 +2,7 @@
 // Their names are in files that people keep: never change how they are made.
 import { sha256 } from '../base/ids.ts';
 import { cleanCharacters } from '../formats/clean-characters.ts';
-import type { Picture } from './brochure.ts';
-import type { BlockKeys, DossierBlock } from './dossier.ts';
+import { type BlockKeys, type DocumentPart, type Picture, picturesOf } from './designed-document.ts';
 
 /**
  * `generated`: written by Totem, outside the answers. `question`: the heading before an answer. `written`: the team's own text.
@@ -41,25 +40,20 @@ export function wordsHash(text: string): string {
 }
 
 /** The mark that starts at this block, if one does. */
-export function markAt(blocks: readonly (DossierBlock & BlockKeys)[], rank: number): DocxMark | null {
+export function markAt(blocks: readonly (DocumentPart & BlockKeys)[], rank: number): DocxMark | null {
   const [before, block, after] = [blocks[rank - 1], blocks[rank], blocks[rank + 1]];
   if (block?.answerKey) {
     const key =
       block.embedKey ??
       picturesOf(block)
-        .map((picture) => picture.embedKey ?? '')
+        .map((picture: Picture & BlockKeys) => picture.embedKey ?? '')
         .join('');
-    if (block.kind === 'data') return { kind: 'title', key };
+    if (block.kind === 'block') return { kind: 'title', key };
     return { kind: block.kind === 'paragraph' ? 'blank' : 'written', key };
   }
   if (after?.answerKey) return { kind: 'question', key: after.answerKey };
   const isChapter = block?.kind === 'heading' && block.level === 1;
   return isChapter || before?.answerKey ? { kind: 'generated', key: '' } : null;
-}
-
-function picturesOf(block: DossierBlock): (Picture & BlockKeys)[] {
-  if (block.kind === 'pictureRow') return block.pictures.map(({ picture }) => picture);
-  return block.kind === 'writtenPicture' ? [block.picture] : [];
 }
 
 export interface ExportedPicture {

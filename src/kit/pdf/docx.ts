@@ -1,39 +1,46 @@
+import { sha256 } from '../base/ids.ts';
 import { makeRoomFor } from '../base/job-process.ts';
-import { type Brochure, type ImageBlock, isBrochure, plainBlocks } from './brochure.ts';
-import { type Dossier, isDossier, pictureFiles } from './dossier.ts';
+import { resizeImage } from '../files/images.ts';
+import type { ImageFile } from '../files/stored-image.ts';
+import { type DesignedDocument, type DocumentPart, isDesigned, pictureFiles } from './designed-document.ts';
 import { pictureMegabytes } from './large-documents.ts';
-import type { Letterhead, PdfBlock, PdfDocument } from './pdf-document.ts';
+import type { Letterhead, PdfDocument } from './pdf-document.ts';
 
 /** About what a long dossier takes: for the library's objects, and for each megabyte of its pictures. */
 const [libraryMegabytes, copiesOfPictures] = [120, 5];
 
 /** The same document as `renderPdf` draws, as a file for Word or LibreOffice. The library is large, so it loads on first use. */
 export async function renderDocx(
-  document: PdfDocument | Brochure | Dossier,
+  given: PdfDocument | DesignedDocument,
   letterhead: Letterhead,
 ): Promise<Uint8Array> {
-  if (isDossier(document)) {
-    const megabytes = pictureMegabytes(pictureFiles(document));
-    if (megabytes > 0) await makeRoomFor(libraryMegabytes + copiesOfPictures * megabytes);
-    const { packDossier } = await import('./docx-dossier.ts');
-    return packDossier(document, letterhead);
-  }
-  const { packDocx } = await import('./docx-layout.ts');
-  const blocks = isBrochure(document) ? await brochureBlocks(document) : document.blocks;
-  return packDocx({ ...document, blocks }, letterhead);
+  const document = isDesigned(given) ? await withBitmaps(given) : given;
+  const megabytes = isDesigned(document) ? pictureMegabytes(pictureFiles(document)) : 0;
+  if (megabytes > 0) await makeRoomFor(libraryMegabytes + copiesOfPictures * megabytes);
+  const { packDocx } = await import('./docx-file.ts');
+  return packDocx(document, letterhead);
 }
 
-async function brochureBlocks({ blocks }: Brochure): Promise<(PdfBlock | ImageBlock)[]> {
-  const plain: (PdfBlock | ImageBlock)[] = [];
-  for (const block of blocks) {
-    if (block.kind === 'map') plain.push({ ...block, png: await pngOf(block.svg) });
-    else plain.push(...(block.kind === 'profiles' ? [block] : plainBlocks(block)));
-  }
-  return plain;
-}
-
-/** For word processors that show no SVG. */
-async function pngOf(svg: string): Promise<Buffer> {
-  const { default: sharp } = await import('sharp');
-  return sharp(Buffer.from(svg), { density: 144 }).png().toBuffer();
+/** Puts a JPEG in the place of each SVG, which some word processors do not show. */
+async function withBitmaps(document: DesignedDocument): Promise<DesignedDocument> {
+  const images = new Map(document.images);
+  const bitmapOf = async (svg: string): Promise<ImageFile | undefined> => {
+    const made = await resizeImage(Buffer.from(svg), {
+      width: 1600,
+      height: 1600,
+      format: 'jpeg',
+      hasSiteFont: true,
+    });
+    if (!made.ok) return undefined;
+    const { bytes, width, height } = made.value;
+    images.set(sha256(bytes), bytes);
+    return { sha256: sha256(bytes), width, height };
+  };
+  const converted = async (part: DocumentPart): Promise<DocumentPart> => {
+    if (part.kind !== 'block' || part.block.kind !== 'picture' || !('svg' in part.block.image)) return part;
+    const image = part.bitmap ?? (await bitmapOf(part.block.image.svg));
+    return image ? { ...part, block: { ...part.block, image } } : part;
+  };
+  const opening = await Array.fromAsync(document.opening ?? [], converted);
+  return { ...document, opening, blocks: await Array.fromAsync(document.blocks, converted), images };
 }

@@ -1,18 +1,21 @@
 // A PDF for buyers or the press. It may use the host's fonts, so nothing that must keep its bytes is drawn here.
 import { sha256 } from '../base/ids.ts';
 import { createCache } from '../cache/cache.ts';
+import type { DesignedDocument } from './designed-document.ts';
 import { handoutText, hasOtherScript, preferredFonts } from './handout-text.ts';
-import type { Leaflet } from './leaflet.ts';
 import { type Lettering, printPdf } from './pdf.ts';
 import type { Letterhead, PdfDocument } from './pdf-document.ts';
 
-const lettering: Lettering = {
+export const handoutLettering: Lettering = {
   settle: handoutText,
   hostFonts: (text) => (hasOtherScript(text) ? preferredFonts(text) : undefined),
 };
 
-export async function renderHandout(document: PdfDocument | Leaflet, head: Letterhead): Promise<Uint8Array> {
-  return (await printPdf(document, head, lettering)).bytes;
+export async function renderHandout(
+  document: PdfDocument | DesignedDocument,
+  head: Letterhead,
+): Promise<Uint8Array> {
+  return (await printPdf(document, head, handoutLettering)).bytes;
 }
 
 const blankHead: Letterhead = { logo: null, above: '', name: '', address: '', contact: '', footer: '' };
@@ -34,7 +37,7 @@ export async function drawableTexts(texts: readonly string[]): Promise<readonly 
       footer: '',
       at: new Date(0),
     };
-    return plain.map((await printPdf(trial, blankHead, lettering)).settle);
+    return plain.map((await printPdf(trial, blankHead, handoutLettering)).settle);
   });
 }
 

@@ -1,7 +1,7 @@
 // Asks the compiler which words a new dossier cannot print whole.
 import { sha256 } from '../base/ids.ts';
 import { createCache } from '../cache/cache.ts';
-import type { Dossier } from './dossier.ts';
+import type { DesignedDocument } from './designed-document.ts';
 import { printPdf } from './pdf.ts';
 import { printedText } from './printed-text.ts';
 
@@ -19,16 +19,13 @@ export async function lostWords(texts: readonly string[]): Promise<ReadonlySet<s
   const words = [...new Set(texts.filter(needsTrial).flatMap(wordsOf))].filter(needsTrial).sort();
   if (words.length === 0) return new Set();
   return trials.get(sha256(words.join(' ')), '', async () => {
-    const trial: Dossier = {
-      layout: 'dossier',
+    const trial: DesignedDocument = {
+      layout: 'designed',
       standard: 'ua-1',
       lang: 'fr',
       title: 'Trial',
       subtitle: 'Trial',
-      coverText: '',
-      coverPicture: null,
       meta: [],
-      opening: [],
       blocks: [{ kind: 'paragraph', text: words.join(' ') }],
       footer: '',
       at: new Date(0),

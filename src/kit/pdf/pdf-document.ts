@@ -6,15 +6,6 @@ export interface PdfFact {
   readonly value: string;
 }
 
-/** A bar of a chart. `text` is the value as it is printed. An unknown value has no bar. */
-export interface PdfBar {
-  readonly label: string;
-  readonly value: number | null;
-  readonly text: string;
-  /** In grey after the value, such as last year's. */
-  readonly note?: string;
-}
-
 export type PdfBlock =
   | {
       readonly kind: 'heading';
@@ -41,8 +32,6 @@ export type PdfBlock =
     }
   /** Key figures as cards, three to a row. `note` is for the date and the source. */
   | { readonly kind: 'figures'; readonly items: readonly (PdfFact & { readonly note: string })[] }
-  /** Horizontal bars that start at zero. */
-  | { readonly kind: 'chart'; readonly caption: string; readonly bars: readonly PdfBar[] }
   /** `text` comes first, such as the place and date. Each signer has room to sign below their name. */
   | {
       readonly kind: 'signatures';
@@ -135,7 +124,7 @@ export function logoSize(png: Buffer): { readonly width: number; readonly height
 const barLengthMin = 0.01;
 
 /** The length of each bar, from 0 to 1. Null for a line that is not on the scale: it gets no bar, not an empty one. */
-export function barLengths(bars: readonly Pick<PdfBar, 'value'>[]): (number | null)[] {
+export function barLengths(bars: readonly { readonly value: number | null }[]): (number | null)[] {
   const longest = Math.max(...bars.map(({ value }) => value ?? 0));
   return bars.map(({ value }) => {
     if (value === null || value < 0) return null;
@@ -143,16 +132,9 @@ export function barLengths(bars: readonly Pick<PdfBar, 'value'>[]): (number | nu
   });
 }
 
-/** A bar's value and its note, for a format that gives them one style. */
-export function barText({ text, note }: PdfBar): string {
-  return note ? `${text} – ${note}` : text;
-}
-
-/** Key figures or a chart as labels and values, for a format that draws neither. */
-export function asFacts(block: Extract<PdfBlock, { kind: 'figures' | 'chart' }>): PdfFact[] {
-  return block.kind === 'chart'
-    ? block.bars.map((bar) => ({ label: `${block.caption}, ${bar.label}`, value: barText(bar) }))
-    : block.items.map(({ label, value, note }) => ({ label, value: note ? `${value} (${note})` : value }));
+/** Key figures as labels and values, for a format that does not draw them. */
+export function asFacts({ items }: Extract<PdfBlock, { kind: 'figures' }>): PdfFact[] {
+  return items.map(({ label, value, note }) => ({ label, value: note ? `${value} (${note})` : value }));
 }
 
 /** Wider for longer texts, but less than in proportion, so that a short column keeps room for its title. */

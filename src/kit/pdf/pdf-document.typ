@@ -112,27 +112,6 @@
     let columns = if it.items.len() == 4 { 2 } else { calc.min(3, it.items.len()) }
     block(above: 1.4em, below: 1.6em, grid(columns: (1fr,) * columns, gutter: 8pt, ..it.items.map(card)))
   }
-  if it.kind == "chart" {
-    // The labels and values are text, so a screen reader needs no description of the bars.
-    let row(bar) = (
-      par(leading: 0.45em, text(bar.label)),
-      grid(
-        columns: (bar.length * 62%, 1fr), column-gutter: 5pt, align: horizon,
-        pdf.artifact(rect(width: 100%, height: 12pt, fill: stratum)),
-        { text(weight: "bold", bar.text); if "note" in bar { h(6pt); text(size: 8.5pt, fill: soft, " " + bar.note) } },
-      ),
-    )
-    block(breakable: it.bars.len() > 12, above: 1.6em, below: 1.6em, width: 100%, {
-      set text(size: 9.5pt)
-      block(sticky: true, text(style: "italic", fill: soft, it.caption))
-      grid(
-        columns: (5.2cm, 1fr), align: (right + horizon, left + horizon),
-        inset: (x, _) => (y: 3.5pt, right: if x == 0 { 8pt } else { 0pt }),
-        stroke: (x, _) => if x == 1 { (left: 0.6pt + soft) },
-        ..it.bars.map(row).flatten(),
-      )
-    })
-  }
   if it.kind == "list" { list(..it.items.map(item => text(item))) }
   if it.kind == "runs" {
     par(for run in it.runs {

@@ -10,7 +10,7 @@ import { titleShown } from './pdf-title-shown.ts';
 
 /** `data` is what the layout reads, as JSON; `at` is in seconds since 1970. */
 export interface PrintJob {
-  readonly layout: 'document' | 'brochure' | 'dossier' | 'photos' | 'slides' | 'poster';
+  readonly layout: 'document' | 'designed' | 'photos' | 'slides' | 'poster';
   readonly data: string;
   /** By name, the pictures that `data` refers to. */
   readonly files?: ReadonlyMap<string, Buffer>;
@@ -32,29 +32,28 @@ export type Printed =
   { readonly ok: true; readonly bytes: Uint8Array } | { readonly ok: false; readonly message: string };
 
 // Only `pdf-press.ts` starts this file, as a process of its own.
-const brochureParts = readFileSync(new URL('./brochure-parts.typ', import.meta.url), 'utf8');
-const figureParts = readFileSync(new URL('./dossier-figures.typ', import.meta.url), 'utf8');
+const shapes = readFileSync(new URL('./shapes.typ', import.meta.url), 'utf8');
 const layouts = {
   photos: readFileSync(new URL('./photo-pages.typ', import.meta.url), 'utf8'),
   poster: readFileSync(new URL('./poster.typ', import.meta.url), 'utf8'),
   document: readFileSync(new URL('./pdf-document.typ', import.meta.url), 'utf8'),
-  brochure: brochureParts + figureParts + readFileSync(new URL('./brochure.typ', import.meta.url), 'utf8'),
-  dossier:
-    brochureParts +
-    figureParts +
-    readFileSync(new URL('./dossier.typ', import.meta.url), 'utf8') +
+  designed:
+    shapes +
+    readFileSync(new URL('./designed-text.typ', import.meta.url), 'utf8') +
+    readFileSync(new URL('./designed-blocks.typ', import.meta.url), 'utf8') +
+    readFileSync(new URL('./designed.typ', import.meta.url), 'utf8') +
     readFileSync(new URL('./appendices.typ', import.meta.url), 'utf8'),
-  slides: brochureParts + readFileSync(new URL('./slides.typ', import.meta.url), 'utf8'),
+  slides: shapes + readFileSync(new URL('./slides.typ', import.meta.url), 'utf8'),
 };
 const compilers = new Map<PrintJob['layout'], NodeCompiler>();
 
-/** Only brochures and dossiers get the site's typeface: one more font could change the bytes of an issued document. */
+/** An act does not get the site's typeface. */
 function compilerFor(layout: PrintJob['layout']): NodeCompiler {
   const known = compilers.get(layout);
   if (known) return known;
   const styles = ['Regular', 'It', 'Semibold', 'Bold', 'BoldIt'];
   const read = (style: string): Buffer => readFileSync(typefacePath(`TTF/SourceSans3-${style}.ttf`));
-  const fonts = layout === 'brochure' && { fontArgs: [{ fontBlobs: styles.map(read) }] };
+  const fonts = layout === 'designed' && { fontArgs: [{ fontBlobs: styles.map(read) }] };
   const compiler = NodeCompiler.create({ workspace: import.meta.dirname, ...fonts });
   compilers.set(layout, compiler);
   return compiler;
@@ -105,9 +104,7 @@ function mapFolder(compiler: NodeCompiler, folder: string): void {
 }
 
 function print(job: PrintJob): Printed {
-  const compiler = compilerFor(
-    ['dossier', 'slides', 'poster'].includes(job.layout) ? 'brochure' : job.layout,
-  );
+  const compiler = compilerFor(['slides', 'poster'].includes(job.layout) ? 'designed' : job.layout);
   try {
     for (const [name, bytes] of job.files ?? []) compiler.mapShadow(join(import.meta.dirname, name), bytes);
     if (job.onDisk) mapFolder(compiler, job.onDisk.folder);

@@ -20,7 +20,7 @@ const freesMemory = { MALLOC_MMAP_THRESHOLD_: '131072', MALLOC_ARENA_MAX: '2' };
 export type OpenFile = () => Promise<ReadableStream<Uint8Array> | null>;
 
 /** `uploads` are the PDFs that `data` refers to, by name. */
-type PressJob = PrintJob & { readonly uploads?: ReadonlyMap<string, OpenFile> | undefined };
+export type PressJob = PrintJob & { readonly uploads?: ReadonlyMap<string, OpenFile> | undefined };
 
 const compiler = new JobProcess<PrintJob | InspectionJob, Printed | InspectedPdf>(
   new URL('./pdf-press-child.ts', import.meta.url),

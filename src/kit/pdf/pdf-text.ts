@@ -41,6 +41,9 @@ function codeOf(sign: string): string {
   return `[U+${(sign.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}]`;
 }
 
+/** Makes a text ready to print. A run of more than `limit` signs gets places to break. */
+export type SetText = (text: string, limit?: number) => string;
+
 const breakHere = '\u200b';
 
 /**

@@ -1,15 +1,13 @@
 import { renderSVG } from 'uqr';
 import type { Said } from '../base/i18n.ts';
+import { labelled } from '../blocks/text.ts';
 import { type MarkdownNode, markdownTree } from '../formats/markdown-tree.ts';
 import { appendedFiles, appendicesData } from './appendices-data.ts';
-import { type Brochure, type BrochureBlock, type CompanySheet, isBrochure } from './brochure.ts';
-import { brochureData, pictureData, slideData } from './brochure-data.ts';
+import type { Setting } from './block-data.ts';
+import { partData } from './designed-data.ts';
+import { type DesignedDocument, type DocumentPart, isDesigned, pictureFiles } from './designed-document.ts';
 import { documentColours } from './document-colours.ts';
-import { type Dossier, type DossierBlock, isDossier, pictureFiles } from './dossier.ts';
-import { contentBlock, drawnData, linkedPicture, pictureRowData, writtenTableData } from './dossier-data.ts';
-import type { Leaflet } from './leaflet.ts';
 import {
-  barLengths,
   columnWeight,
   type Letterhead,
   logoSize,
@@ -18,37 +16,36 @@ import {
   type PdfFact,
   type PdfSheet,
 } from './pdf-document.ts';
-import { PressFell, press } from './pdf-press.ts';
-import { breakable, type Care, type settable } from './pdf-text.ts';
+import { PressFell, type PressJob, press } from './pdf-press.ts';
+import { breakable, type Care, type SetText, type settable } from './pdf-text.ts';
 import { printedText } from './printed-text.ts';
 import { laidOut } from './rich-text-blocks.ts';
+import { linkedPicture } from './written-data.ts';
 
-/**
- * What the layout (`pdf-document.typ`, `brochure.typ` or `dossier.typ`) reads, every text through `settle` first. Long runs get places to break: a line
- * holds about 80 signs, a cell its share of them.
- */
-export function pageData(
-  document: PdfDocument | Leaflet | Dossier,
-  head: Letterhead,
-  settle: (text: string) => string,
+/** What every template reads. */
+export function titleData(
+  { lang, title: typed, at }: Pick<PdfDocument, 'lang' | 'title' | 'at'>,
+  set: SetText,
 ): object {
-  const { at } = document;
-  const set: SetText = (text, limit = 60) => breakable(settle(text), limit);
-  const coverPicture = 'layout' in document ? document.coverPicture : undefined;
-  const slides = isBrochure(document) ? document.slides : undefined;
-  const title = set(document.title, 30).trim() || (/\p{S}/u.test(document.title) ? '…' : '');
+  const title = set(typed, 30).trim() || (/\p{S}/u.test(typed) ? '…' : '');
   if (title === '') throw new Error('a PDF needs a title');
   return {
-    lang: document.lang,
+    lang,
     title,
     running: title.replaceAll('\n', ' ').slice(0, 300).toWellFormed(),
+    at: at.toISOString().split(/\D/, 6).map(Number),
+  };
+}
+
+/** What `pdf-document.typ` or `designed.typ` reads. Long runs get places to break: a line holds about 80 signs, a cell its share of them. */
+function pageData(document: PdfDocument | DesignedDocument, head: Letterhead, set: SetText): object {
+  const setting = { ...document, set };
+  return {
+    ...titleData(document, set),
     subtitle: document.subtitle === undefined ? null : set(document.subtitle),
     subtitleLang: document.subtitleLang,
     letterhead: letterheadData(head, set),
     cover: document.cover,
-    isShort: isBrochure(document) ? document.isShort : undefined,
-    coverPicture: coverPicture && pictureData(coverPicture, set),
-    coverQr: isBrochure(document) && document.coverLink ? qrCode(document.coverLink) : undefined,
     colour: document.colour,
     colours: documentColours(document.colour),
     status: document.status && set(document.status),
@@ -59,46 +56,39 @@ export function pageData(
     longSheets: document.longSheets,
     meta: factsData(document.meta, set),
     contents: document.contents === undefined ? null : set(document.contents),
-    blocks: blocksData(isDossier(document) ? laidOut(document.blocks) : document.blocks, set),
-    ...(isDossier(document) && dossierData(document, set)),
-    slides: slides?.map((slide) => slideData(slide, set)),
-    sheets: document.sheets?.map((sheet) => sheetData(sheet, set)),
+    sheets: document.sheets?.map((sheet) => sheetData(sheet, setting)),
     footer: set(document.footer.slice(0, 300)),
-    at: [
-      at.getUTCFullYear(),
-      at.getUTCMonth() + 1,
-      at.getUTCDate(),
-      at.getUTCHours(),
-      at.getUTCMinutes(),
-      at.getUTCSeconds(),
-    ],
+    ...(isDesigned(document)
+      ? designedData(document, setting)
+      : { blocks: blocksData(document.blocks, setting) }),
   };
 }
 
-type SetText = (text: string, limit?: number) => string;
-
-function dossierData(
-  { lang, coverText, contentsDepth, firstPage, opening, meta, appendices }: Dossier,
-  set: SetText,
-): object {
-  const colon = lang === 'fr' ? '\u00a0: ' : ': ';
+function designedData(document: DesignedDocument, setting: Setting): object {
+  const {
+    lang,
+    coverText = '',
+    coverPicture,
+    coverLink,
+    contentsDepth = 1,
+    opening = [],
+    appendices,
+  } = document;
+  const { set } = setting;
   return {
     coverText: set(coverText),
+    coverPicture: coverPicture && linkedPicture(coverPicture, set),
+    coverQr: coverLink && qrCode(coverLink),
     contentsDepth,
-    firstPage: firstPage && {
-      title: set(firstPage.title, 30),
-      lead: set(firstPage.lead),
-      summary: set(firstPage.summary.text),
-      lang: firstPage.summary.lang ?? lang,
-      blocks: blocksData(firstPage.blocks, set),
-    },
-    opening: blocksData(opening, set),
+    meta: document.meta.map(({ label, value }) => set(labelled(label, value, lang), 36)),
+    opening: blocksData(laidOut(opening), setting),
+    blocks: blocksData(laidOut(document.blocks), setting),
     appendices: appendices && appendicesData(appendices, set),
-    meta: meta.map(({ label, value }) => ({ value: set(label + colon + value, 36) })),
   };
 }
 
-function sheetData(sheet: PdfSheet, set: SetText): object {
+function sheetData(sheet: PdfSheet, setting: Setting): object {
+  const { set } = setting;
   return {
     title: set(sheet.title, 30).trim(),
     subtitle: sheet.subtitle === undefined ? null : set(sheet.subtitle),
@@ -106,7 +96,7 @@ function sheetData(sheet: PdfSheet, set: SetText): object {
     logo: sheet.logo,
     meta: factsData(sheet.meta, set),
     picture: sheet.picture,
-    blocks: blocksData([...sheet.blocks, { kind: 'paragraph', muted: true, text: sheet.footer }], set, 1),
+    blocks: blocksData([...sheet.blocks, { kind: 'paragraph', muted: true, text: sheet.footer }], setting, 1),
   };
 }
 
@@ -124,11 +114,8 @@ function letterheadData({ logo, name, above, address, contact, footer }: Letterh
   };
 }
 
-function blocksData(
-  blocks: readonly (DossierBlock | BrochureBlock | CompanySheet)[],
-  set: SetText,
-  levelAbove = 0,
-): object[] {
+function blocksData(blocks: readonly DocumentPart[], setting: Setting, levelAbove = 0): object[] {
+  const { set } = setting;
   let level = levelAbove;
   /** Of the last heading that is not part of a written text. */
   let ownLevel = 2;
@@ -160,13 +147,6 @@ function blocksData(
         return markdownTree(block.text, block.reading).flatMap((node) =>
           markdown(node, Math.min(2, ownLevel)),
         );
-      case 'pictureRow':
-        return pictureRowData(block, set);
-      case 'writtenTable':
-      case 'writtenPicture':
-      case 'data':
-      case 'numberedNotes':
-        return insertedData(block, set);
       case 'paragraph':
         return {
           kind: block.muted ? 'muted' : block.kind,
@@ -175,12 +155,11 @@ function blocksData(
           sticky: block.keepWithNext,
         };
       case 'foreword': {
-        const parts = markdownTree(block.text, block.reading).flatMap((node) => markdown(node, 1));
+        const parts = markdownTree(block.text).flatMap((node) => markdown(node, 1));
         return { kind: block.kind, lang: block.lang, blocks: parts, by: set(block.by) };
       }
       case 'figures':
-      case 'chart':
-        return numbersData(block, set);
+        return figuresData(block, set);
       case 'signatures': {
         const signers = block.signers.map((one) => set(`${one.capacity}\n${one.name}`, 24));
         return { kind: block.kind, text: set(block.text), signers };
@@ -198,35 +177,9 @@ function blocksData(
       case 'note':
         return { kind: block.kind, text: set(block.text) };
       default:
-        return brochureData(block, set);
+        return partData(block, setting);
     }
   });
-}
-
-function insertedData(
-  block: Extract<DossierBlock, { kind: 'writtenTable' | 'writtenPicture' | 'data' | 'numberedNotes' }>,
-  set: SetText,
-): object {
-  const { kind } = block;
-  if (kind === 'writtenTable') return writtenTableData(block, set);
-  if (kind === 'writtenPicture')
-    return {
-      kind,
-      picture: linkedPicture(block.picture, set(block.picture.alt, Infinity).trim()),
-      pixels: block.picture.width,
-      caption: set(block.caption),
-    };
-  if (kind === 'numberedNotes') return { kind, notes: block.notes.map((note) => set(note)) };
-  const { content, noted } = block;
-  const isDrawn = content.kind === 'drawing' || content.kind === 'ranking';
-  const limit = isDrawn ? 22 : 60;
-  return {
-    kind,
-    title: set(block.title, limit),
-    blocks: isDrawn ? [drawnData(content, set)] : blocksData([contentBlock(content)], set),
-    source: set(block.source),
-    noted: noted && { caption: set(noted.caption), number: noted.number },
-  };
 }
 
 function qrCode(text: string): string {
@@ -238,23 +191,13 @@ function hashData(block: Extract<PdfBlock, { kind: 'hash' }>, set: SetText): obj
   return { kind: block.kind, label: set(block.label), value: set(block.value, block.qr ? 70 : 90), ...qr };
 }
 
-function numbersData(block: Extract<PdfBlock, { kind: 'figures' | 'chart' }>, set: SetText): object[] {
-  if (block.kind === 'figures') {
-    const items = block.items.map(({ value, label, note }) => ({
-      value: set(value, 16),
-      label: set(label, 24),
-      note: set(note, 28),
-    }));
-    return items.length === 0 ? [] : [{ kind: block.kind, items }];
-  }
-  const lengths = barLengths(block.bars);
-  const bars = block.bars.map(({ label, text, note }, rank) => ({
-    label: set(label, 26),
-    text: set(text, 20),
-    note: note ? set(note, 20) : undefined,
-    length: lengths[rank] ?? 0,
+function figuresData(block: Extract<PdfBlock, { kind: 'figures' }>, set: SetText): object[] {
+  const items = block.items.map(({ value, label, note }) => ({
+    value: set(value, 16),
+    label: set(label, 24),
+    note: set(note, 28),
   }));
-  return bars.length === 0 ? [] : [{ kind: block.kind, caption: set(block.caption), bars }];
+  return items.length === 0 ? [] : [{ kind: block.kind, items }];
 }
 
 const number = /^(?:[\s\d.,€%+−–-]*[+−–-])?[\s.,€%]*\d[\s\d.,€%]*$/u;
@@ -286,13 +229,15 @@ function tableOf(table: Extract<PdfBlock, { kind: 'table' }>, set: SetText): obj
  * Rejects on an empty title or a table without a head: those are defects of the caller.
  */
 export async function renderPdf(
-  document: PdfDocument | Brochure | Dossier,
+  document: PdfDocument | DesignedDocument,
   head: Letterhead,
 ): Promise<Uint8Array> {
   const { bytes, unshown } = await printPdf(document, head, { settle: printedText });
-  if (isBrochure(document) || ![...unshown].some((sign) => /\p{L}/u.test(sign))) return bytes;
+  if (![...unshown].some((sign) => /\p{L}/u.test(sign))) return bytes;
   const note = { kind: 'note', text: wordsLeftOut[document.lang] } as const;
-  const noted = Object.assign({ ...document }, { blocks: [...document.blocks, note] });
+  const blocks: readonly DocumentPart[] = document.blocks;
+  const end = blocks.at(-1)?.kind === 'contact' ? -1 : blocks.length;
+  const noted = Object.assign({ ...document }, { blocks: blocks.toSpliced(end, 0, note) });
   return (await printPdf(noted, head, { settle: printedText })).bytes;
 }
 
@@ -308,37 +253,51 @@ export interface Lettering {
   readonly hostFonts?: (text: string) => readonly string[] | undefined;
 }
 
-/** Also answers what was done to each text. */
-export async function printPdf(
-  document: PdfDocument | Leaflet | Dossier,
-  head: Letterhead,
-  lettering: Lettering,
-): Promise<{
+interface PrintedPdf {
   readonly bytes: Uint8Array;
+  /** What was done to each text. */
   readonly settle: (text: string) => string;
   readonly unshown: ReadonlySet<string>;
-}> {
-  const layout = 'layout' in document ? document.layout : 'document';
-  const files = isDossier(document) ? pictureFiles(document) : undefined;
+}
+
+export function printPdf(
+  document: PdfDocument | DesignedDocument,
+  head: Letterhead,
+  lettering: Lettering,
+): Promise<PrintedPdf> {
+  const { standard, at } = document;
+  const job = isDesigned(document)
+    ? ({
+        layout: 'designed',
+        files: pictureFiles(document),
+        uploads: appendedFiles(document.appendices),
+      } as const)
+    : ({ layout: 'document' } as const);
+  return printTemplate({ ...job, standard }, at, (set) => pageData(document, head, set), lettering);
+}
+
+/** `dataOf` gives what the template reads, with every text through `set`. */
+export async function printTemplate(
+  job: Omit<PressJob, 'data' | 'at'>,
+  at: Date,
+  dataOf: (set: SetText) => object,
+  lettering: Lettering,
+): Promise<PrintedPdf> {
   const unshown = new Set<string>();
   let care: Care = 'usual';
   let failures = 0;
   const settle = (text: string): string => lettering.settle(text, unshown, care);
   for (;;) {
-    const page = pageData(document, head, settle);
+    const page = dataOf((text, limit = 60) => breakable(settle(text), limit));
     const plain = JSON.stringify(page);
     const hostFonts = lettering.hostFonts?.(plain);
     // A place to break must not part a Thai or Indic letter from its mark.
     const data = hostFonts ? JSON.stringify({ ...page, hostFonts }).replace(/\u200b(?=\p{M})/gu, '') : plain;
     try {
-      const at = Math.floor(document.at.getTime() / 1000);
       const printed = await press({
-        layout: 'slides' in document ? 'slides' : layout,
+        ...job,
         data,
-        files,
-        uploads: isDossier(document) ? appendedFiles(document.appendices) : undefined,
-        standard: document.standard,
-        at,
+        at: Math.floor(at.getTime() / 1000),
         usesHostFonts: !!hostFonts,
       });
       if (printed.ok) return { bytes: printed.bytes, settle, unshown };
@@ -346,7 +305,8 @@ export async function printPdf(
       const before = unshown.size;
       for (const sign of undrawn(printed.message, unshown)) unshown.add(sign);
       // One of the host's fonts may be broken, or forbid embedding.
-      if (unshown.size === before && hostFonts) return printPdf(document, head, { settle: lettering.settle });
+      if (unshown.size === before && hostFonts)
+        return printTemplate(job, at, dataOf, { settle: lettering.settle });
       if (unshown.size === before) throw new Error(`the PDF was not made: ${printed.message}`);
     } catch (error) {
       if (!(error instanceof PressFell) || care === 'utmost') throw error;

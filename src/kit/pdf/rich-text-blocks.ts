@@ -1,20 +1,30 @@
 // A text of syntax 2 as the blocks of a dossier.
-import { inlineRuns, type MarkdownRun } from '../formats/markdown-tree.ts';
+import type { TextTable } from '../blocks/text.ts';
+import { inlineRuns } from '../formats/markdown-tree.ts';
 import { isArranged, type PicturePlace, pictureRows, placeRow, widthLimit } from '../formats/picture-rows.ts';
 import { headerRows, type RichTable } from '../formats/rich-table.ts';
 import { type Embed, richParts } from '../formats/rich-text.ts';
 import { alignedCells, highestHeadingOf } from '../formats/rich-text-layout.ts';
-import type { DossierBlock, PictureRow, RowPicture, WrittenCell, WrittenTable } from './dossier.ts';
+import {
+  blockPart,
+  type DocumentPart,
+  type PictureRow,
+  printedFigure,
+  type RowPicture,
+  type WrittenCell,
+  type WrittenTable,
+} from './designed-document.ts';
+import type { PdfBlock } from './pdf-document.ts';
 
 type PrintedPicture = Omit<RowPicture, 'width'> & PicturePlace & { readonly height: number };
 
-export function richTextBlocks(text: string, embedded: (embed: Embed) => DossierBlock): DossierBlock[] {
+export function richTextBlocks(text: string, embedded: (embed: Embed) => DocumentPart): DocumentPart[] {
   const parts = richParts(text);
   const highest = highestHeadingOf(parts);
-  const blocks = parts.map((part): DossierBlock => {
+  const blocks = parts.map((part): DocumentPart => {
     if (part.kind === 'text')
       return { kind: 'writtenText', text: part.source, reading: { highestOfWhole: highest } };
-    return part.kind === 'table' ? writtenTable(part, inlineRuns) : embedded(part);
+    return part.kind === 'table' ? writtenTable(part) : embedded(part);
   });
   const drawn = blocks.map((block, rank) => {
     const part = parts[rank];
@@ -36,20 +46,23 @@ export function printedRow({ pictures }: PictureRow, textWidth?: number): Printe
   });
 }
 
-/** Gives a table of plain texts the look of a written one. */
-function withStyledTable(block: DossierBlock): DossierBlock {
-  if (block.kind !== 'table') return block;
-  const rows = [block.head, ...block.rows].map((row) =>
-    row.map((text) => ({ text, colspan: 1, rowspan: 1 })),
+/** A table of plain texts. A column of values, or of texts that are numbers, is set to the right. */
+export function ruledTable({ head, rows, isNumeric }: TextTable): WrittenTable {
+  const all = head.length > 0 ? [{ cells: head, isTotal: false }, ...rows] : rows;
+  const texts = all.map(({ cells }) => cells.map((text) => ({ text, colspan: 1, rowspan: 1 })));
+  const cells = alignedCells({ hasHeader: head.length > 0, rows: texts }).flatMap((row, y) =>
+    row.map(({ text, column, isNumber, ...cell }): WrittenCell => {
+      const runs = text ? [{ text, bold: all[y]?.isTotal ?? false, italic: false, link: null }] : [];
+      return { ...cell, x: column, y, runs, isNumber: isNumeric[column] || isNumber };
+    }),
   );
-  const plain = (text: string): MarkdownRun[] =>
-    text ? [{ text, bold: false, italic: false, link: null }] : [];
-  return { ...writtenTable({ hasHeader: true, rows }, plain), caption: block.caption };
+  const totalRows = all.flatMap(({ isTotal }, y) => (isTotal ? y : []));
+  return { ...sizedTable(cells, head.length > 0 ? 1 : 0, 9.5), isRuled: true, totalRows };
 }
 
 /** In points. */
 export function printedFontSize(table: RichTable): number {
-  return writtenTable(table, inlineRuns).fontSize;
+  return writtenTable(table).fontSize;
 }
 
 /** How many characters fit across the page at a size of one point. */
@@ -59,11 +72,15 @@ const cellPadding = 2.5;
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
-/** Each column gets room for its longest word, and what is left goes to the longer texts. */
-function writtenTable(table: RichTable, runsOf: (text: string) => MarkdownRun[]): WrittenTable {
+function writtenTable(table: RichTable): WrittenTable {
   const cells = alignedCells(table).flatMap((row, y) =>
-    row.map(({ text, column, ...cell }): WrittenCell => ({ ...cell, x: column, y, runs: runsOf(text) })),
+    row.map(({ text, column, ...cell }): WrittenCell => ({ ...cell, x: column, y, runs: inlineRuns(text) })),
   );
+  return sizedTable(cells, headerRows(table), 10);
+}
+
+/** Each column gets room for its longest word, and what is left goes to the longer texts. */
+function sizedTable(cells: readonly WrittenCell[], headerCount: number, fontSizeMax: number): WrittenTable {
   const needed: number[] = [];
   const weights: number[] = [];
   for (const { x, y, colspan, runs, isNumber } of cells) {
@@ -72,15 +89,20 @@ function writtenTable(table: RichTable, runsOf: (text: string) => MarkdownRun[])
     const longest = words.reduce((most, word) => Math.max(most, word.length), 1);
     for (let column = x; column < x + colspan; column += 1) {
       needed[column] = Math.max(needed[column] ?? 0, Math.min(longest, 22) / colspan + cellPadding);
-      weights[column] = Math.max(weights[column] ?? 4, Math.min(text.length, 120) / colspan);
+      weights[column] = Math.max(
+        weights[column] ?? 4,
+        isNumber && y > 0 ? 0 : Math.min(text.length, 120) / colspan,
+      );
     }
   }
-  const fontSize = Math.max(3, Math.min(10, Math.floor((2 * charactersPerLine) / sum(needed)) / 2));
+  const fontSize = Math.max(3, Math.min(fontSizeMax, Math.floor((2 * charactersPerLine) / sum(needed)) / 2));
   const spare = Math.max(0, charactersPerLine / fontSize - sum(needed));
   const widths = needed.map((width, column) => width + (spare * (weights[column] ?? 0)) / sum(weights));
   return {
     kind: 'writtenTable',
-    headerRows: headerRows(table),
+    headerRows: headerCount,
+    isRuled: false,
+    totalRows: [],
     widths: widths.map((width) => width / sum(widths)),
     fontSize,
     cells,
@@ -102,8 +124,7 @@ export function cellSize(
 const headerLinesMax = 15;
 
 /** Makes ordinary rows of a header that is too tall. */
-function withShortHeader(block: DossierBlock): DossierBlock {
-  if (block.kind !== 'writtenTable') return block;
+function withShortHeader(block: WrittenTable): WrittenTable {
   const rows = Map.groupBy(
     block.cells.filter(({ y }) => y < block.headerRows),
     ({ y }) => y,
@@ -114,7 +135,17 @@ function withShortHeader(block: DossierBlock): DossierBlock {
   return Math.max(sum(lines), block.headerRows) > headerLinesMax ? { ...block, headerRows: 0 } : block;
 }
 
-/** A dossier's blocks as they are laid out. */
-export function laidOut(blocks: readonly DossierBlock[]): DossierBlock[] {
-  return blocks.map(withStyledTable).map(withShortHeader);
+export type LaidOutPart = Exclude<DocumentPart, Extract<PdfBlock, { kind: 'table' | 'figures' }>>;
+
+/** The same parts, where an act's tables and figures are those of a designed document. */
+export function laidOut(parts: readonly DocumentPart[]): LaidOutPart[] {
+  return parts.map((part) => {
+    if (part.kind === 'writtenTable') return withShortHeader(part);
+    if (part.kind === 'figures')
+      return blockPart({ kind: 'figures', title: '', items: part.items.map(printedFigure) });
+    if (part.kind !== 'table') return part;
+    const { head, caption } = part;
+    const rows = part.rows.map((row) => ({ cells: head.map((_, at) => row[at] ?? ''), isTotal: false }));
+    return withShortHeader({ ...ruledTable({ head, rows, isNumeric: [] }), caption });
+  });
 }

@@ -71,7 +71,6 @@ function blockLines(block: PdfBlock): string[] {
     case 'facts':
       return factLines(block.rows);
     case 'figures':
-    case 'chart':
       return factLines(asFacts(block));
     case 'table':
       return [

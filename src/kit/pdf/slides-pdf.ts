@@ -1,7 +1,10 @@
+import type { Element } from '../blocks/shapes.ts';
 import type { FileStore } from '../files/file-store.ts';
-import type { Brochure } from './brochure.ts';
-import { renderHandout } from './handout.ts';
-import { drawSlides } from './slide-layout.ts';
+import { shapeData } from './block-data.ts';
+import { handoutLettering } from './handout.ts';
+import { printTemplate, titleData } from './pdf.ts';
+import type { SetText } from './pdf-text.ts';
+import { type DrawnSlide, drawSlides } from './slide-layout.ts';
 import { definitionOf, type Slide, type SlideDeck } from './slides.ts';
 
 const definitionsOnPage = 5;
@@ -27,20 +30,31 @@ function definitionPages({ slides, lang = 'fr' }: SlideDeck): Slide[] {
   }));
 }
 
+/** What `slides.typ` reads. */
+function slideData({ fill, parts }: DrawnSlide, set: SetText): object {
+  const elementData = (element: Element): object[] => {
+    if (element.kind === 'chart') return element.shapes.flatMap(elementData);
+    if (element.kind !== 'table') return [shapeData(element, set)];
+    const rows = element.rows.map((row) => ({ ...row, cells: row.cells.flatMap(elementData) }));
+    return [{ ...element, shapes: [], rows }];
+  };
+  return {
+    fill,
+    parts: parts.map(({ kind, alt, shapes }) => ({
+      kind,
+      alt: set(alt, Infinity).trim(),
+      shapes: shapes.flatMap(elementData),
+    })),
+  };
+}
+
 /** One page for each slide, then the definitions of their figures. */
 export async function renderSlides(deck: SlideDeck, store: FileStore, at: Date): Promise<Uint8Array> {
   const slides = [...deck.slides, ...definitionPages(deck)];
-  const brochure: Brochure = {
-    layout: 'brochure',
-    standard: 'ua-1',
-    lang: deck.lang ?? 'fr',
-    title: deck.title,
-    colour: deck.colour ?? undefined,
-    meta: [],
-    blocks: [],
-    slides: await drawSlides({ ...deck, slides }, store),
-    footer: deck.footer,
-    at,
-  };
-  return renderHandout(brochure, { name: '', logo: null, above: '', address: '', contact: '', footer: '' });
+  const drawn = await drawSlides({ ...deck, slides }, store);
+  const dataOf = (set: SetText): object => ({
+    ...titleData({ lang: deck.lang ?? 'fr', title: deck.title, at }, set),
+    slides: drawn.map((slide) => slideData(slide, set)),
+  });
+  return (await printTemplate({ layout: 'slides', standard: 'ua-1' }, at, dataOf, handoutLettering)).bytes;
 }

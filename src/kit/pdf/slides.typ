@@ -1,19 +1,14 @@
-// Draws slides (`slide-layout.ts`). It follows `brochure-parts.typ`.
+// Draws slides (`slide-layout.ts`). It follows `shapes.typ`.
 #set page(width: 960pt, height: 540pt, margin: 0pt, background: none, footer: none)
-#set text(top-edge: 0.93em, bottom-edge: -0.27em, hyphenate: false)
 #set par(leading: 0pt, spacing: 0pt)
 
-#let styled(it) = text(size: it.size * 1pt, fill: rgb(it.colour), weight: if it.isBold { "bold" } else { "regular" }, it.text)
-#let aligned(it) = (left: left, center: center, right: right).at(it.align) + (top: top, middle: horizon, bottom: bottom).at(it.valign)
-#let placed(it, body) = place(top + left, dx: it.x * 1pt, dy: it.y * 1pt, block(width: it.w * 1pt, height: it.h * 1pt, body))
-
-#let slide-text(it, is-cover) = {
+#let slide-title(it, is-cover) = {
   let body = styled(it)
   show heading: set par(leading: 0pt)
   show heading: one => block(one.body)
   show title: one => block(one.body)
   set align(aligned(it))
-  if it.role in ("number", "decoration") { pdf.artifact(body) } else if it.role == "text" { par(body) } else if is-cover { title(body) } else { heading(level: 1, body) }
+  if is-cover { title(body) } else { heading(level: 1, body) }
 }
 
 #let slide-table(it) = {
@@ -22,18 +17,9 @@
   table(columns: it.widths.map(w => w * 1pt), rows: it.rows.map(row => row.h * 1pt), stroke: none, ..rows.flatten())
 }
 
-#let slide-shape(it, is-cover) = placed(it, {
-  if it.kind == "box" {
-    let paint = if it.isDashed { (stroke: (paint: rgb(it.fill), dash: "dashed")) } else { (fill: rgb(it.fill)) }
-    pdf.artifact(rect(width: 100%, height: 100%, radius: it.radius * 1pt, ..paint))
-  }
-  if it.kind == "image" {
-    let picture = image.with(bytes(it.svg), format: "svg", width: 100%, height: 100%, fit: if it.isCropped { "cover" } else { "contain" })
-    if it.alt == "" { pdf.artifact(picture()) } else { picture(alt: it.alt) }
-  }
-  if it.kind == "text" and it.text.trim() != "" { slide-text(it, is-cover) }
-  if it.kind == "table" { slide-table(it) }
-})
+#let slide-shape(it, is-cover) = if it.kind == "table" { placed(it, slide-table(it)) } else if it.kind == "text" and it.role == "title" and it.text.trim() != "" {
+  placed(it, slide-title(it, is-cover))
+} else { draw-shape(it) }
 
 // A chart or a timeline is one figure, whose alternative text gives its values.
 #for (rank, slide) in data.slides.enumerate() {

@@ -1,14 +1,16 @@
 import { buffer } from 'node:stream/consumers';
 import { shortened } from '#champions/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
+import type { Profile } from '#kit/blocks/block.ts';
+import { blockFiles } from '#kit/blocks/layout.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { download } from '#kit/http/answers.ts';
 import { worded } from '#kit/http/objection.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import type { Brochure, Picture, Profile } from '#kit/pdf/brochure.ts';
+import { blockPart, type DesignedDocument, type Picture } from '#kit/pdf/designed-document.ts';
 import { renderHandout } from '#kit/pdf/handout.ts';
 import { programmeLetterhead } from '#people/public.ts';
-import { brochureLetterhead, logoBytes, monogramOf, needText, summaryIn } from '#register/public.ts';
+import { brochureLetterhead, monogramOf, needText, summaryIn } from '#register/public.ts';
 import { missionPath } from '../core/access.rules.ts';
 import { sectorAndTown } from '../core/display.component.tsx';
 import { words } from '../core/messages.ts';
@@ -21,27 +23,22 @@ import { funderLines } from './funded.component.tsx';
 import { pressWords } from './messages.ts';
 import { readDelegation } from './mission.page.tsx';
 
-async function profileOf(
-  { ctx, lang }: Visit,
-  card: DelegateCard,
-  figures: readonly string[],
-): Promise<Profile> {
+function profileOf({ lang }: Visit, card: DelegateCard, figures: readonly string[]): Profile {
   const { actor, name, logo, stand, needs, cohorts } = card;
   const pitch = actor && summaryIn(actor, lang);
-  const website = actor?.website ?? '';
+  const website = (actor?.website ?? '').replace(/^https?:\/\/|\/$/g, '');
+  const lines = [...figures, needs.map((need) => needText(need, lang)).join(' · '), website];
+  const { letters, tone } = monogramOf(name);
   return {
     name,
-    logo: logo ? await logoBytes(ctx, logo.sha256) : null,
-    initials: monogramOf(name).letters,
+    ...(logo && { image: { sha256: logo.sha256, format: 'png' } }),
+    initials: letters,
+    tone,
     badge: [cohorts[0]?.title[lang], stand && delegationWords.stand[lang](stand)].filter(Boolean).join(' · '),
     detail: actor ? sectorAndTown(actor, lang) : '',
     text: shortened(pitch?.text ?? '', 400),
-    lang: pitch?.lang ?? lang,
-    lines: [
-      ...figures,
-      needs.map((need) => needText(need, lang)).join(' · '),
-      website.replace(/^https?:\/\/|\/$/g, ''),
-    ],
+    textLang: pitch?.lang ?? lang,
+    facts: lines.map((value) => ({ label: '', value })),
   };
 }
 
@@ -60,14 +57,14 @@ async function coverOf({ ctx, lang }: Visit, { picture }: Mission): Promise<Pict
 export async function missionBooklet(
   { visit, mission, cards }: Delegation,
   figures?: ReadonlyMap<string, readonly string[]>,
-): Promise<Brochure> {
+): Promise<DesignedDocument> {
   const { ctx, lang, site } = visit;
   const w = inLang(delegationWords, lang);
   const { intro } = mission;
   const day = civilDay(ctx.now());
   const url = site.publicUrl + visit.href(missionPath(mission));
-  const items: Profile[] = [];
-  for (const card of cards) items.push(await profileOf(visit, card, figures?.get(card.key) ?? []));
+  const items = cards.map((card) => profileOf(visit, card, figures?.get(card.key) ?? []));
+  const companies = blockPart({ kind: 'profiles', title: '', items });
   const story =
     intro &&
     ({
@@ -78,7 +75,8 @@ export async function missionBooklet(
       lang: intro.en === intro.fr ? 'fr' : lang,
     } as const);
   return {
-    layout: 'brochure',
+    layout: 'designed',
+    cover: true,
     standard: 'ua-1',
     lang,
     title: mission.name[lang],
@@ -91,7 +89,7 @@ export async function missionBooklet(
     blocks: [
       { kind: 'heading', level: 1, text: w.companies(cards.length) },
       { kind: 'stories', items: story ? [story] : [] },
-      { kind: 'profiles', items },
+      companies,
       {
         kind: 'contact',
         title: mayStillRun(mission, day) ? w.meet : w.meetAfter,
@@ -100,6 +98,7 @@ export async function missionBooklet(
         lines: [{ text: url.replace(/^https?:\/\//, ''), link: url }],
       },
     ],
+    images: await blockFiles([companies.block], ctx.files),
     footer: '',
     at: new Date(`${day}T00:00:00Z`),
   };

@@ -1,7 +1,13 @@
 // A mission's press kit as a PDF: its booklet, with figures, sources and the press contact.
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import type { Brochure, BrochureBlock, NoteGroup, Story } from '#kit/pdf/brochure.ts';
+import {
+  type ContactBlock,
+  type DesignedDocument,
+  type NoteGroup,
+  printedFigure,
+  type Story,
+} from '#kit/pdf/designed-document.ts';
 import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
 import { headlineOf, headlineText, publicFacts } from '#register/public.ts';
 import { delegationOf, type Mission } from '../core/model.rules.ts';
@@ -52,10 +58,7 @@ function territoryStories(kit: PressKit): Story[] {
   );
 }
 
-export function withPressContact(
-  { visit, known }: PressKit,
-  block: Extract<BrochureBlock, { kind: 'contact' }>,
-): BrochureBlock {
+export function withPressContact({ visit, known }: PressKit, block: ContactBlock): ContactBlock {
   const { name, email, phone } = known.settings;
   if (!email) return block;
   const lines = [
@@ -87,22 +90,23 @@ async function cardFigures(
   return lines;
 }
 
-export async function missionPressDocument(kit: PressKit, mission: Mission): Promise<Brochure> {
+export async function missionPressDocument(kit: PressKit, mission: Mission): Promise<DesignedDocument> {
   const { visit, figures } = kit;
   const w = inLang(all, visit.lang);
   const cards = await readDelegateCards(visit.ctx, mission);
   const booklet = await missionBooklet({ visit, mission, cards }, await cardFigures(kit, mission));
-  const items = figures.map(({ value, label, note }) => ({ value, label, details: [note], number: 1 }));
+  const items = figures.map(printedFigure);
   const source = { notes: [{ label: booklet.title, number: 1, text: booklet.coverLink ?? '' }], shared: '' };
   return {
     ...booklet,
     subtitle: `${w.title} · ${booklet.subtitle}`,
     blocks: [
       { kind: 'heading', level: 1, text: delegationName(kit, mission) },
-      ...(items.length > 0 ? [{ kind: 'keyFigures', large: false, items } as const] : []),
-      ...booklet.blocks.filter(({ kind }) => kind === 'stories' || kind === 'profiles'),
+      { kind: 'block', block: { kind: 'figures', title: '', items }, itemNotes: items.map(() => 1) },
+      ...booklet.blocks.filter(({ kind }) => kind === 'stories' || kind === 'block'),
       { kind: 'stories', items: territoryStories(kit) },
-      { kind: 'notes', title: w.sources, lead: '', groups: [source, ...sourceNotes(kit, 2)] },
+      { kind: 'heading', level: 1, text: w.sources },
+      { kind: 'notes', groups: [source, ...sourceNotes(kit, 2)] },
       ...booklet.blocks.flatMap((block) => (block.kind === 'contact' ? withPressContact(kit, block) : [])),
     ],
   };

@@ -2,8 +2,8 @@ import { assert } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { DocumentSource, IssuedFormat } from '#kit/context/issued-shape.ts';
 import { issuedBefore09 } from '#kit/context/releases.ts';
+import { type DocumentPart, isDesigned } from '#kit/pdf/designed-document.ts';
 import { renderDocx } from '#kit/pdf/docx.ts';
-import { type DossierBlock, isDossier } from '#kit/pdf/dossier.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import { renderRtf } from '#kit/pdf/rtf.ts';
 
@@ -18,21 +18,21 @@ export async function renderSource(
   const document = (await issuedBefore09(ctx, given.at)) ? asBefore09(given) : given;
   if (format === 'pdf') return renderPdf(document, source.head);
   if (format === 'docx') return renderDocx(document, source.head);
-  assert(!isDossier(document), 'a dossier has no RTF file');
+  assert(!isDesigned(document), 'a dossier has no RTF file');
   return Buffer.from(renderRtf(document, source.head));
 }
 
 function asBefore09(document: DocumentSource['document']): DocumentSource['document'] {
-  const cut = <Block extends DossierBlock>(block: Block): Block =>
+  const cut = <Block extends DocumentPart>(block: Block): Block =>
     block.kind === 'markdown' || block.kind === 'writtenText'
       ? { ...block, reading: { ...block.reading, cutsDeepLists: true, renumbersLists: true } }
       : block;
-  if (isDossier(document)) return { ...document, blocks: document.blocks.map(cut) };
+  if (isDesigned(document)) return { ...document, blocks: document.blocks.map(cut) };
   return { ...document, blocks: document.blocks.map(cut) };
 }
 
 function withNote(document: DocumentSource['document'], text: string): DocumentSource['document'] {
   const note = { kind: 'note', text } as const;
-  if (isDossier(document)) return { ...document, opening: [note, ...document.opening] };
+  if (isDesigned(document)) return { ...document, opening: [note, ...(document.opening ?? [])] };
   return { ...document, blocks: [note, ...document.blocks] };
 }

@@ -109,7 +109,6 @@ export async function draftContent(
   const content = {
     year,
     period,
-    hasBrief: true,
     territory: territory.name,
     colour,
     logo: logo?.split('/').at(-1),

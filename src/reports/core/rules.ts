@@ -194,8 +194,6 @@ export interface Content {
   readonly year: number;
   /** Absent from an annual report. */
   readonly period?: Period | undefined;
-  /** Its documents open on a brief. Older editions open on a cover. */
-  readonly hasBrief?: boolean;
   readonly territory: string;
   /** The territory's colour on that day, if it had one. */
   readonly colour?: string | undefined;

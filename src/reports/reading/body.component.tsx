@@ -3,7 +3,7 @@ import { MethodLink } from '#evidence/parts.tsx';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { markdownHtml } from '#kit/formats/markdown.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { ContactBlock } from '#kit/pdf/brochure.ts';
+import type { ContactBlock } from '#kit/pdf/designed-document.ts';
 import { documentColours } from '#kit/pdf/document-colours.ts';
 import { headlines } from '../content/headlines.rules.ts';
 import { type Content, entriesOf, type Section, type SectionKey } from '../core/rules.ts';

@@ -1,18 +1,26 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { blockFiles } from '#kit/blocks/layout.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { Brochure, Chart, KeyFigure, Picture, Profile, Story } from '#kit/pdf/brochure.ts';
+import {
+  type BlockPart,
+  blockPart,
+  type DesignedDocument,
+  type DocumentPart,
+  inRows,
+  type Picture,
+  printedFigure,
+  type Story,
+} from '#kit/pdf/designed-document.ts';
 import { renderDocx } from '#kit/pdf/docx.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
-import type { Letterhead, PdfBar } from '#kit/pdf/pdf-document.ts';
+import type { Letterhead } from '#kit/pdf/pdf-document.ts';
 import { letterheadOf } from '#people/public.ts';
-import { logoBytes, monogramOf, summaryIn, withDefaultLogo } from '#register/public.ts';
+import { withDefaultLogo } from '#register/public.ts';
 import { headlines } from '../content/headlines.rules.ts';
 import { reportTitle, reportWords, sectionTitles } from '../core/messages.ts';
 import {
-  type Bar,
-  type Champion,
   type Content,
   championsOf,
   type Entry,
@@ -25,6 +33,7 @@ import {
   type Section,
   type SectionKey,
 } from '../core/rules.ts';
+import { entryBlock } from './entry-block.component.ts';
 import { readingWords } from './messages.ts';
 import {
   annexLead,
@@ -35,51 +44,41 @@ import {
   headlinesTitle,
   noteGroups,
   paragraphsOf,
-  previousBarText,
   readOnText,
   textLanguage,
   valueText,
 } from './wording.component.ts';
 
-type Block = Brochure['blocks'][number];
-
 interface Printing {
   readonly year: number;
   readonly lang: Lang;
   readonly site: Visit['site'];
-  /** The champions' logos and the photographs, by hash. Null for a lost file. */
-  readonly images: ReadonlyMap<string, Buffer | null>;
+  /** The champions' logos and the photographs, by hash. A lost file is absent. */
+  readonly images: ReadonlyMap<string, Buffer>;
 }
 
-const heading = (text: string): Block => ({ kind: 'heading', level: 1, text });
+const heading = (text: string): DocumentPart => ({ kind: 'heading', level: 1, text });
 
-function captionOf(entry: Entry, { year, lang }: Printing): Omit<Chart, 'bars'> {
-  return { label: entry.label[lang], number: entry.number, details: detailsOf(entry, year, lang) };
+function entryPart(entry: Entry, { year, lang }: Printing): BlockPart {
+  return blockPart(entryBlock(entry, year, lang), entry.number);
 }
 
-function figureOf(entry: Entry, printing: Printing): KeyFigure {
-  return { ...captionOf(entry, printing), value: valueText(entry, printing.lang) };
-}
-
-function barsOf(entry: Entry, bars: readonly Bar[], { year, lang }: Printing): PdfBar[] {
-  return bars.map((bar) => ({
-    label: bar.label[lang],
-    value: bar.value,
-    text: bar.text[lang],
-    note: previousBarText(entry, bar, year, lang),
-  }));
-}
-
-function profileOf(champion: Champion, { lang, images }: Printing): Profile {
-  const { name, logo, isNew, detail } = champion;
-  return {
-    name,
-    logo: images.get(logo ?? '') ?? null,
-    initials: monogramOf(name).letters,
-    badge: isNew ? readingWords.isNew[lang] : '',
-    detail: detail[lang],
-    ...(summaryIn(champion, lang) ?? { text: '', lang }),
-  };
+function figureCards(
+  entries: readonly Entry[],
+  detailsFor: typeof detailsOf,
+  { year, lang }: Printing,
+): BlockPart[] {
+  const items = entries.map((entry) =>
+    printedFigure({
+      label: entry.label[lang],
+      value: valueText(entry, lang),
+      note: detailsFor(entry, year, lang).join('\n'),
+    }),
+  );
+  const itemNotes = entries.map((entry) => entry.number);
+  return items.length === 0
+    ? []
+    : [{ kind: 'block', block: { kind: 'figures', title: '', items }, itemNotes }];
 }
 
 function pictureOf(photo: Photo | null | undefined, { lang, images }: Printing): Picture | null {
@@ -99,41 +98,7 @@ function storyOf({ title, text, photo }: Highlight, printing: Printing): Story {
   };
 }
 
-/** A list, a map or a table. */
-function panelOf(entry: Entry, printing: Printing): Block | null {
-  const { display } = entry;
-  const { lang } = printing;
-  switch (display.kind) {
-    case 'champions':
-      return { kind: 'profiles', items: display.champions.map((one) => profileOf(one, printing)) };
-    case 'timeline': {
-      const items = display.items.map(({ when, title, details }) => ({
-        when: when[lang],
-        title: title[lang],
-        details: details.map((one) => one[lang]),
-      }));
-      return { kind: 'timeline', items };
-    }
-    case 'map': {
-      const { svg, credit, towns } = display;
-      return {
-        kind: 'map',
-        svg,
-        credit,
-        alt: readingWords.mapAlt[lang],
-        places: barsOf(entry, towns, printing),
-      };
-    }
-    case 'table': {
-      const rows = display.rows.map((cells) => cells.map((cell) => cell[lang]));
-      return { kind: 'table', caption: '', head: display.head.map((cell) => cell[lang]), rows };
-    }
-    default:
-      return null;
-  }
-}
-
-function sectionBlocks(section: Section, printing: Printing): Block[] {
+function sectionBlocks(section: Section, printing: Printing): DocumentPart[] {
   const { key, title, text, signedBy = '', entries, highlights } = section;
   const { lang } = printing;
   if (highlights)
@@ -142,35 +107,28 @@ function sectionBlocks(section: Section, printing: Printing): Block[] {
       { kind: 'stories', items: highlights.map((one) => storyOf(one, printing)) },
     ];
   const written = { text: text[lang], lang: textLanguage(text, lang) };
-  const items = entries.filter((one) => one.display.kind === 'figure').map((one) => figureOf(one, printing));
-  const charts = entries.flatMap((one) =>
-    one.display.kind === 'chart'
-      ? { ...captionOf(one, printing), bars: barsOf(one, one.display.bars, printing) }
-      : [],
-  );
-  const panels = entries.flatMap((one): Block[] => {
-    const panel = panelOf(one, printing);
-    return panel ? [{ kind: 'caption', ...captionOf(one, printing) }, panel] : [];
-  });
+  const figures = entries.filter((one) => one.display.kind === 'figure');
+  const charts = entries.filter((one) => one.display.kind === 'chart');
+  const others = entries.filter((one) => !figures.includes(one) && !charts.includes(one));
   return [
     heading(title[lang]),
     key === 'introduction'
       ? { kind: 'foreword', ...written, by: signedBy }
       : { kind: 'markdown', ...written },
-    ...(items.length > 0 ? [{ kind: 'keyFigures', large: false, items } as const] : []),
-    ...(charts.length > 0 ? [{ kind: 'charts', charts } as const] : []),
-    ...panels,
+    ...figureCards(figures, detailsOf, printing),
+    ...inRows(
+      [...charts, ...others].map((one) => entryPart(one, printing)),
+      2,
+    ),
   ];
 }
 
 const [briefFindings, briefChampions, briefTextMax] = [3, 12, 600];
 
 /** A foreword of one short paragraph, and the targets, are not printed again after the brief. */
-function isWhollyInBrief({ key, text }: Section, { hasBrief }: Content): boolean {
+function isWhollyInBrief({ key, text }: Section): boolean {
   const isShort = (one: string): boolean => openingOf(one) === one.trim();
-  return (
-    Boolean(hasBrief) && (key === 'targets' || (key === 'introduction' && Object.values(text).every(isShort)))
-  );
+  return key === 'targets' || (key === 'introduction' && Object.values(text).every(isShort));
 }
 
 /** The first paragraph of a foreword, unless it is long. */
@@ -180,10 +138,10 @@ function openingOf(text: string): string {
 }
 
 /** The first page: the foreword's opening, the headline figures, the targets, the first findings and the champions. */
-function briefBlocks(content: Content, items: readonly KeyFigure[], printing: Printing): Block[] {
+function briefBlocks(content: Content, printing: Printing): DocumentPart[] {
   const { lang } = printing;
   const section = (key: SectionKey): Section | undefined => content.sections.find((one) => one.key === key);
-  const titled = (title: string, blocks: readonly Block[]): Block[] =>
+  const titled = (title: string, blocks: readonly DocumentPart[]): DocumentPart[] =>
     blocks.length > 0 ? [heading(title), ...blocks] : [];
   const [foreword, findings] = [section('introduction'), section('findings')?.entries ?? []];
   const text = openingOf(foreword?.text[lang] ?? '');
@@ -191,9 +149,10 @@ function briefBlocks(content: Content, items: readonly KeyFigure[], printing: Pr
     .sort((a, b) => (a.rank ?? 0) - (b.rank ?? 0))
     .map((one) => one.name);
   const listed = [...names.slice(0, briefChampions), ...(names.length > briefChampions ? ['…'] : [])];
-  const statements = findings
-    .slice(0, briefFindings)
-    .map((one): Block => ({ kind: 'caption', ...captionOf(one, printing) }));
+  const statements = findings.slice(0, briefFindings).map((entry) => {
+    const { title, caption } = entryBlock(entry, printing.year, lang);
+    return blockPart({ kind: 'figures', title, caption, items: [] }, entry.number);
+  });
   return [
     ...(foreword && text
       ? [
@@ -205,60 +164,46 @@ function briefBlocks(content: Content, items: readonly KeyFigure[], printing: Pr
           } as const,
         ]
       : []),
-    ...titled(
-      headlinesTitle(content, lang),
-      items.length > 0 ? [{ kind: 'keyFigures', large: false, items }] : [],
-    ),
-    ...(section('targets')?.entries ?? []).flatMap((one): Block[] => [
+    ...titled(headlinesTitle(content, lang), figureCards(headlines(content), headlineDetails, printing)),
+    ...(section('targets')?.entries ?? []).flatMap((one): DocumentPart[] => [
       heading(sectionTitles.targets[lang]),
-      { kind: 'caption', ...captionOf(one, printing) },
-      ...[panelOf(one, printing) ?? []].flat(),
+      entryPart(one, printing),
     ]),
     ...titled(sectionTitles.findings[lang], statements),
     ...titled(
       readingWords.champions[lang],
       names.length > 0 ? [{ kind: 'paragraph', text: listed.join(' · ') }] : [],
     ),
-    { kind: 'endOfBrief' },
   ];
 }
 
-function reportBlocks(content: Content, printing: Printing): Block[] {
-  const { year, lang } = printing;
-  const w = inLang(readingWords, lang);
-  const items = headlines(content).map((one) => ({
-    ...figureOf(one, printing),
-    details: headlineDetails(one, year, lang),
-  }));
-  const annex: Block = {
-    kind: 'notes',
-    title: w.annex,
-    lead: annexLead(content, lang),
-    groups: noteGroups(content, lang),
-  };
+function reportBlocks(content: Content, printing: Printing): DocumentPart[] {
+  const { lang } = printing;
+  const annex: DocumentPart[] = [
+    heading(readingWords.annex[lang]),
+    { kind: 'paragraph', muted: true, keepWithNext: true, text: annexLead(content, lang) },
+    { kind: 'notes', groups: noteGroups(content, lang) },
+  ];
   const contact = contactOf(content, printing.site, lang);
-  const opening: Block[] = [heading(w.headlines), { kind: 'keyFigures', large: true, items }];
-  const sections = content.sections.filter((one) => !isWhollyInBrief(one, content));
   return [
-    ...(content.hasBrief ? briefBlocks(content, items, printing) : items.length > 0 ? opening : []),
-    ...sections.flatMap((section) => sectionBlocks(section, printing)),
-    ...(entriesOf(content).length > 0 ? [annex] : []),
+    ...content.sections.flatMap((section) =>
+      isWhollyInBrief(section) ? [] : sectionBlocks(section, printing),
+    ),
+    ...(entriesOf(content).length > 0 ? annex : []),
     ...(contact ? [contact] : []),
   ];
 }
 
-/** Release d53429cc did not store its DOCX files, so its editions must still be drawn the same: see `issued.test.ts`. */
-export function reportDocument(printed: Printed, printing: Printing, now: Date): Brochure {
+function reportDocument(printed: Printed, printing: Printing, now: Date): DesignedDocument {
   const { content, reason, publishedAt } = printed;
   const { lang } = printing;
   const w = inLang(readingWords, lang);
   return {
-    layout: 'brochure',
+    layout: 'designed',
     standard: 'ua-1',
     lang,
     title: reportTitle(content, lang),
     subtitle: content.territory,
-    cover: true,
     coverPicture: pictureOf(content.cover, printing),
     colour: content.colour,
     status: publishedAt ? undefined : reportWords.draft[lang],
@@ -268,6 +213,8 @@ export function reportDocument(printed: Printed, printing: Printing, now: Date):
       { label: w.figures, value: readOnText(content, lang) },
       ...(reason ? [{ label: w.correction, value: reason }] : []),
     ],
+    images: printing.images,
+    opening: briefBlocks(content, printing),
     contents: w.contents,
     blocks: reportBlocks(content, printing),
     footer: editionText(printed, lang),
@@ -292,8 +239,7 @@ export async function renderReport(
     ...championsOf(content).flatMap((one) => one.logo ?? []),
     ...printedPhotos(content).map((one) => one.sha256),
   ];
-  const images = new Map<string, Buffer | null>();
-  for (const hash of hashes) images.set(hash, await logoBytes(ctx, hash));
+  const images = await blockFiles([], ctx.files, hashes);
   const document = reportDocument(printed, { year: content.year, lang, site, images }, ctx.now());
   return (format === 'pdf' ? renderPdf : renderDocx)(document, await coverHead(ctx, printed));
 }

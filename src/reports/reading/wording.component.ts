@@ -3,7 +3,7 @@ import { addressIn, inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { ContactBlock, ContactLine, NoteGroup } from '#kit/pdf/brochure.ts';
+import type { ContactBlock, ContactLine, NoteGroup } from '#kit/pdf/designed-document.ts';
 import { isLoopbackUrl } from '#people/public.ts';
 import { reportWords } from '../core/messages.ts';
 import { type Bar, type Content, type Entry, entriesOf, type Measure, type Printed } from '../core/rules.ts';

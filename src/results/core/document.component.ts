@@ -4,7 +4,12 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { Brochure, KeyFigure, Panel } from '#kit/pdf/brochure.ts';
+import {
+  type BlockPart,
+  type DesignedDocument,
+  type DocumentPart,
+  printedFigure,
+} from '#kit/pdf/designed-document.ts';
 import { yearStatusText } from '#network/parts.tsx';
 import { type Card, type Figure, knownFigure, lacksSpending, shownFigures } from './figure.rules.ts';
 import { resultWords } from './messages.ts';
@@ -18,8 +23,6 @@ import {
   valueText,
 } from './wording.component.ts';
 
-export type Block = Brochure['blocks'][number];
-
 interface Content {
   readonly title: string;
   readonly issuer: string;
@@ -28,53 +31,64 @@ interface Content {
   readonly period: Period;
   readonly cards: readonly Card[];
   /** They follow the cards. */
-  readonly blocks: readonly Block[];
+  readonly blocks: readonly DocumentPart[];
   /** Those that the blocks show. */
   readonly figures: readonly Figure[];
 }
 
-export function tableBlocks(title: string, head: readonly string[], rows: readonly string[][]): Block[] {
+export function tableBlocks(
+  title: string,
+  head: readonly string[],
+  rows: readonly string[][],
+): DocumentPart[] {
   if (rows.length === 0) return [];
   const isFilled = (_: string, column: number): boolean => rows.some((row) => row[column]);
   return [
     { kind: 'heading', level: 1, text: title },
     {
       kind: 'table',
-      caption: title,
+      caption: '',
       head: head.filter(isFilled),
       rows: rows.map((row) => row.filter(isFilled)),
     },
   ];
 }
 
-export function splitBlocks(figures: readonly Figure[], lang: Lang): Block[] {
+export function splitBlocks(figures: readonly Figure[], lang: Lang): DocumentPart[] {
   const mark = knownFigure(figures, 'jobsChange')?.isFictitious ? ` (${resultWords.fictitious[lang]})` : '';
   return tableBlocks(resultWords.split[lang] + mark, resultWords.splitHead[lang], splitRows(figures, lang));
 }
 
-function panelOf(card: Card, lang: Lang, numberOf: (figure: Figure) => number): Panel {
+function panelOf(card: Card, lang: Lang, numberOf: (figure: Figure) => number): BlockPart[] {
   const [lead, ...others] = card.figures;
-  const itemOf = (figure: Figure): KeyFigure => ({
-    value: valueText(figure, lang),
-    label: nameText(figure, lang),
-    number: numberOf(figure),
-    details: [coverageText(figure, lang)],
-  });
+  const group = (
+    figures: readonly Figure[],
+    texts: { title?: string; caption?: string; caveat?: string },
+  ): BlockPart => {
+    const items = figures.map((one) =>
+      printedFigure({
+        value: valueText(one, lang),
+        label: nameText(one, lang),
+        note: coverageText(one, lang),
+      }),
+    );
+    return {
+      kind: 'block',
+      block: { kind: 'figures', title: '', ...texts, items },
+      itemNotes: figures.map(numberOf),
+    };
+  };
   const real = shownFigures(others.filter((one) => !one.isFictitious));
   const fictitious = shownFigures(others.filter((one) => one.isFictitious));
   const missing = lead?.value === null ? missingText(lead, lang) : '';
-  return {
-    title: card.name[lang],
-    text: card.aim?.[lang] ?? '',
-    lead: lead && lead.value !== null ? itemOf(lead) : null,
-    groups: [
-      { note: lacksSpending(card) ? resultWords.spendingUnknown[lang] : missing, items: real.map(itemOf) },
-      { note: fictitious.length > 0 ? resultWords.rehearsal[lang] : '', items: fictitious.map(itemOf) },
-    ],
-  };
+  return [
+    group(lead && lead.value !== null ? [lead] : [], { title: card.name[lang], caption: card.aim?.[lang] }),
+    group(real, { caveat: lacksSpending(card) ? resultWords.spendingUnknown[lang] : missing }),
+    group(fictitious, { caveat: fictitious.length > 0 ? resultWords.rehearsal[lang] : '' }),
+  ];
 }
 
-export function resultsDocument({ lang, ctx, site }: Visit, content: Content): Brochure {
+export function resultsDocument({ lang, ctx, site }: Visit, content: Content): DesignedDocument {
   const w = inLang(resultWords, lang);
   const { cards, period } = content;
   const shown = [...cards.flatMap((card) => shownFigures(card.figures)), ...content.figures];
@@ -87,8 +101,7 @@ export function resultsDocument({ lang, ctx, site }: Visit, content: Content): B
     notes: own.map((one) => ({ label: one.title, number: numberOf(one), text: one.text })),
   }));
   return {
-    layout: 'brochure',
-    isShort: true,
+    layout: 'designed',
     standard: 'ua-1',
     lang,
     title: content.title,
@@ -96,7 +109,7 @@ export function resultsDocument({ lang, ctx, site }: Visit, content: Content): B
     colour: site.identity.colour,
     meta: [
       {
-        label: w.year,
+        label: '',
         value: [
           w.asOf(formatPartialDate(period.day, lang)),
           period.status && yearStatusText(period.status, lang),
@@ -107,9 +120,11 @@ export function resultsDocument({ lang, ctx, site }: Visit, content: Content): B
       },
     ],
     blocks: [
-      { kind: 'panels', items: cards.map((card) => panelOf(card, lang, numberOf)) },
+      { kind: 'panels', panels: cards.map((card) => panelOf(card, lang, numberOf)) },
       ...content.blocks,
-      { kind: 'notes', title: w.method, lead: `${w.noCause} ${w.publicOnly}`, groups },
+      { kind: 'heading', level: 1, text: w.method },
+      { kind: 'paragraph', muted: true, keepWithNext: true, text: `${w.noCause} ${w.publicOnly}` },
+      { kind: 'notes', groups },
     ],
     footer: '',
     at: new Date(`${civilDay(ctx.now())}T00:00:00Z`),

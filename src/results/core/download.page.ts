@@ -3,7 +3,7 @@ import { csvDownload, download, json } from '#kit/http/answers.ts';
 import { createQueue } from '#kit/http/in-turn.ts';
 import { openToAll } from '#kit/http/open-route.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { Brochure } from '#kit/pdf/brochure.ts';
+import type { DesignedDocument } from '#kit/pdf/designed-document.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import { letterheadOf } from '#people/public.ts';
 import { resultWords } from './messages.ts';
@@ -13,7 +13,7 @@ export interface Files {
   readonly name: string;
   /** The organisation whose letterhead the PDF has. */
   readonly issuerId: string | null;
-  pdf(): Brochure;
+  pdf(): DesignedDocument;
   csv(): string;
   json(): object;
 }

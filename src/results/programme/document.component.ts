@@ -1,10 +1,11 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import type { Item } from '#kit/blocks/block.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { Brochure } from '#kit/pdf/brochure.ts';
+import { blockPart, type DesignedDocument, type DocumentPart } from '#kit/pdf/designed-document.ts';
 import { documentColours } from '#kit/pdf/document-colours.ts';
 import { francePicture } from '#network/parts.tsx';
 import { outlinesCredit } from '#register/public.ts';
-import { type Block, resultsDocument, splitBlocks, tableBlocks } from '../core/document.component.ts';
+import { resultsDocument, splitBlocks, tableBlocks } from '../core/document.component.ts';
 import { knownFigure, shownFigures } from '../core/figure.rules.ts';
 import { resultWords } from '../core/messages.ts';
 import { inPeriod, programmePath } from '../core/period.rules.ts';
@@ -16,24 +17,32 @@ import { closingRows, tableColumns } from './table.component.ts';
 const territoriesBesideMap = 8;
 
 /** The map, beside the territories that were paid the most. */
-function mapBlocks({ lang, site }: Visit, { network, territories }: ProgrammeResults): Block[] {
+function mapBlocks({ lang, site }: Visit, { network, territories }: ProgrammeResults): DocumentPart[] {
   if (!network.territories.some((one) => one.departments.length > 0)) return [];
   const w = inLang(programmeWords, lang);
-  const places = territories
-    .flatMap(({ name, figures }) => {
+  const items = territories
+    .flatMap(({ name, figures }): Item[] => {
       const paid = knownFigure(figures, 'paid');
-      return paid?.value ? { label: name[lang], value: paid.value, text: figuresText([paid], lang) } : [];
+      if (!paid?.value) return [];
+      const text = figuresText([paid], lang);
+      return [{ label: name[lang], value: { precision: 'stored', amount: paid.value, unit: 'cents', text } }];
     })
-    .sort((a, b) => b.value - a.value)
+    .sort((a, b) => (b.value.amount ?? 0) - (a.value.amount ?? 0))
     .slice(0, territoriesBesideMap);
   const svg = francePicture(network, lang, documentColours(site.identity.colour));
   return [
-    { kind: 'heading', level: 1, text: w.map },
-    { kind: 'map', svg, alt: w.mapAlt, credit: outlinesCredit, places },
+    blockPart({
+      kind: 'picture',
+      title: w.map,
+      image: { svg },
+      alt: w.mapAlt,
+      credit: outlinesCredit,
+      items,
+    }),
   ];
 }
 
-function territoryBlocks(results: ProgrammeResults, lang: Lang): Block[] {
+function territoryBlocks(results: ProgrammeResults, lang: Lang): DocumentPart[] {
   if (results.territories.length === 0) return [];
   const w = inLang(programmeWords, lang);
   const columns = tableColumns(results, lang);
@@ -52,23 +61,26 @@ function territoryBlocks(results: ProgrammeResults, lang: Lang): Block[] {
   return results.covered > 0 ? [...table, { kind: 'markdown', text: w.tableNote(results.covered) }] : table;
 }
 
-function governanceBlocks({ governance }: ProgrammeResults, lang: Lang): Block[] {
+function governanceBlocks({ governance }: ProgrammeResults, lang: Lang): DocumentPart[] {
   if (governance.length === 0) return [];
   const w = inLang(programmeWords, lang);
-  const items = governance.map(({ role, holders }) => ({
-    title: w.roles[role],
-    entries: holders.map(({ name, details }) => ({
+  const panels = governance.map(({ role, holders }) => {
+    const items = holders.map(({ name, details }) => ({
       name,
-      details: [details.map((one) => one[lang]).join(', ')],
-    })),
-  }));
+      detail: details.map((one) => one[lang]).join(', '),
+    }));
+    return [
+      blockPart({ kind: 'figures', title: w.roles[role], items: [] }),
+      blockPart({ kind: 'profiles', title: '', items }),
+    ];
+  });
   return [
     { kind: 'heading', level: 1, text: w.governance },
-    { kind: 'steps', items },
+    { kind: 'panels', panels },
   ];
 }
 
-export function programmeDocument(visit: Visit, results: ProgrammeResults, issuer: string): Brochure {
+export function programmeDocument(visit: Visit, results: ProgrammeResults, issuer: string): DesignedDocument {
   const { lang } = visit;
   const w = inLang(programmeWords, lang);
   const outside = results.outsideAxes[0]?.value && figuresText(shownFigures(results.outsideAxes), lang);
@@ -81,8 +93,8 @@ export function programmeDocument(visit: Visit, results: ProgrammeResults, issue
     figures: allFigures(results),
     blocks: [
       ...(outside ? [{ kind: 'markdown', text: `**${w.outsideAxes}.** ${outside}` } as const] : []),
-      ...mapBlocks(visit, results),
       ...territoryBlocks(results, lang),
+      ...mapBlocks(visit, results),
       ...splitBlocks(results.total, lang),
       ...governanceBlocks(results, lang),
     ],

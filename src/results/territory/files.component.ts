@@ -1,9 +1,9 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { Brochure } from '#kit/pdf/brochure.ts';
+import type { DesignedDocument, DocumentPart } from '#kit/pdf/designed-document.ts';
 import { totalAmounts } from '../core/awards.rules.ts';
-import { type Block, resultsDocument, splitBlocks, tableBlocks } from '../core/document.component.ts';
+import { resultsDocument, splitBlocks, tableBlocks } from '../core/document.component.ts';
 import { fileDefinitions, fileFigures, fullUrl } from '../core/files.component.ts';
 import { resultWords } from '../core/messages.ts';
 import { inPeriod } from '../core/period.rules.ts';
@@ -15,7 +15,7 @@ import type { LabelResults } from './rules.ts';
 const awardsPrinted = 15;
 
 /** The largest awards, then one row for the others. */
-function awardBlocks({ awards, isRehearsal }: LabelResults, lang: Lang): Block[] {
+function awardBlocks({ awards, isRehearsal }: LabelResults, lang: Lang): DocumentPart[] {
   if (!awards?.length) return [];
   const w = { ...inLang(resultWords, lang), ...inLang(territoryWords, lang) };
   const others = awards.slice(awardsPrinted);
@@ -34,7 +34,7 @@ function awardBlocks({ awards, isRehearsal }: LabelResults, lang: Lang): Block[]
   );
 }
 
-export function territoryDocument(visit: Visit, results: LabelResults): Brochure {
+export function territoryDocument(visit: Visit, results: LabelResults): DesignedDocument {
   const { lang } = visit;
   const w = inLang(territoryWords, lang);
   const { period, label, figures } = results;

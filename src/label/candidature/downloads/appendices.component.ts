@@ -3,7 +3,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { FileStore } from '#kit/files/file-store.ts';
 import { declaredType } from '#kit/files/file-types.ts';
 import { type Appendable, planAppended } from '#kit/pdf/appended-pdfs.ts';
-import type { Appendix } from '#kit/pdf/dossier.ts';
+import type { Appendix } from '#kit/pdf/designed-document.ts';
 import { attachmentKind, attachmentName, attachmentsOf, type NumberedFile } from './attachments.component.ts';
 import { appendixWords } from './messages.ts';
 import type { PrintedDossier } from './queries.ts';

@@ -1,21 +1,25 @@
 import type { CitedDeliberation } from '#council/public.ts';
 import { sumAmounts, targetText } from '#evidence/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { formatAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import type { Item } from '#kit/blocks/block.ts';
+import { exactValue } from '#kit/blocks/value.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import type { Dossier, DossierBlock } from '#kit/pdf/dossier.ts';
-import type { PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
+import {
+  blockPart,
+  type DesignedDocument,
+  type DocumentPart,
+  numberedNotes,
+} from '#kit/pdf/designed-document.ts';
+import type { PdfBlock, PdfFact } from '#kit/pdf/pdf-document.ts';
 import { fillingWords } from '#kit/questionnaire/messages.ts';
 import { answerBlocks as replyBlocks } from '#kit/questionnaire/reading/shown.ts';
-import { lowerBoundWords } from '#register/public.ts';
 import { labelRequestWords } from '../../core/label-request.messages.ts';
 import { blockNotes } from '../../model/block-notes.rules.ts';
 import { type CallCriterion, repeatsItsName } from '../../model/call-content.rules.ts';
 import type { DepositCommitment, Filled, Frozen } from '../../model/deposit-content.rules.ts';
 import { colleges, holders } from '../../model/governance.rules.ts';
-import { blocksOf, type RichAnswer } from '../../model/rich-answer.rules.ts';
 import { votesText } from '../commitments/resolution.component.tsx';
 import { resolutionWords } from '../commitments/resolution.messages.ts';
 import { ruleBlocks } from '../dossier/governance/label-request.component.tsx';
@@ -23,140 +27,58 @@ import { governanceWords } from '../dossier/governance/messages.ts';
 import { withAnswerKey } from '../dossier/word/keys.rules.ts';
 import { filingWords } from '../filing/messages.ts';
 import { overviewWords } from '../filing/overview.messages.ts';
-import { langOf, textIn } from '../letters/model/rules.ts';
 import { pledgeId } from '../letters/pledge.rules.ts';
 import { type Printing, pictureOf, writtenBlocks } from './answer-blocks.component.ts';
 import { attachmentName, attachmentsOf, printedSlotName } from './attachments.component.ts';
-import { type DrawChart, PrintedFigures } from './figures.component.ts';
+import { PrintedFigures } from './figures.component.ts';
 import { firstPage } from './first-page.component.ts';
 import { amountText, letterBlocks, printedPledge } from './letters.component.ts';
 import { downloadWords } from './messages.ts';
 import type { PrintedDossier } from './queries.ts';
 
 /** An application as a funder reads it. A chapter with nothing in it is left out. */
-export function dossierDocument(dossier: PrintedDossier, printing: Printing): Dossier {
-  const { lang, look } = printing;
+export function dossierDocument(dossier: PrintedDossier, given: Printing): DesignedDocument {
+  const { lang, look, files } = given;
   const w = inLang(downloadWords, lang);
-  const { content, call } = dossier;
+  const { candidature, content, call, deposit } = dossier;
+  const printing = { ...given, notes: blockNotes(content, lang) };
+  const figures = new PrintedFigures(call.content, content, lang, printing.notes?.texts);
   const cover = pictureOf(content.cover, content.cover?.alt[lang] ?? '', printing);
-  const notes = blockNotes(content, lang);
-  return {
-    ...documentFrame(dossier, lang),
-    layout: 'dossier',
-    subtitle: w.application,
-    coverText: call.name[lang],
-    coverPicture: cover && { ...cover, credit: content.cover?.credit ?? '' },
-    colour: look.colour ?? undefined,
-    // With a single criterion, the contents would have one line for all the answers.
-    contentsDepth: call.content.criteria.length === 1 ? 2 : 1,
-    ...(notes ? notedBody(dossier, { ...printing, notes }) : earlierBody(dossier, printing)),
-  };
-}
-
-type Body = Pick<Dossier, 'firstPage' | 'opening' | 'blocks'>;
-
-function notedBody(dossier: PrintedDossier, printing: Printing): Body {
-  const { lang, notes } = printing;
-  const w = inLang(downloadWords, lang);
-  const { content, call } = dossier;
-  const figures = new PrintedFigures(call.content, content, lang, notes?.texts);
-  const sources: DossierBlock[] = [
-    ...(content.territory?.length ? [muted(w.covers(content.territory.join(', ')))] : []),
-    ...(figures.notes().length > 0 ? [{ kind: 'numberedNotes', notes: figures.notes() } as const] : []),
-  ];
-  return {
-    firstPage: firstPage(dossier, printing),
-    // They are in their chapters too, and come first only where the first page has no data.
-    opening: content.overview?.length ? [] : chapter(w.keyFigures, figures.keyFigures()),
-    blocks: chapters(dossier, lang, figures, (text, rich) => writtenBlocks(text, rich, printing), {
-      territory: [],
-      sources: chapter(overviewWords.notes[lang], sources),
-      drawChart: (title, items, shape): DossierBlock => ({
-        kind: 'data',
-        title,
-        noted: { caption: '', number: null },
-        content: { kind: 'drawing', shape, items },
-        source: '',
-      }),
-    }),
-  };
-}
-
-/** Of a version that was filed without a first page. Its files keep their bytes. */
-function earlierBody(dossier: PrintedDossier, printing: Printing): Body {
-  const { lang } = printing;
-  const w = inLang(downloadWords, lang);
-  const { content, call } = dossier;
-  const figures = new PrintedFigures(call.content, content, lang);
-  const definitions = [...Map.groupBy(blocksOf(content), (one) => one[lang].definition)].map(
-    ([definition, blocks]) => muted(`${blocks.map((one) => one[lang].title).join(', ')}. ${definition}`),
-  );
-  return {
-    opening: [
-      ...chapter(w.summary, summaryBlocks(dossier, lang)),
-      ...chapter(w.keyFigures, figures.keyFigures()),
-    ],
-    blocks: chapters(dossier, lang, figures, (text, rich) => writtenBlocks(text, rich, printing), {
-      sources: chapter(w.sources, [...figures.sources(), ...definitions]),
-    }),
-  };
-}
-
-/** The same in the layout of versions 1 and 2, whose files keep their bytes. */
-export function plainDocument(dossier: PrintedDossier, lang: Lang): PdfDocument {
-  const w = inLang(downloadWords, lang);
-  const figures = new PrintedFigures(dossier.call.content, dossier.content, lang);
-  return {
-    ...documentFrame(dossier, lang),
-    subtitle: `${w.application}\n${dossier.call.name[lang]}`,
-    blocks: [
-      ...chapter(w.keyFigures, figures.keyFigures()),
-      ...chapters<PdfBlock>(dossier, lang, figures, (text) => [{ kind: 'markdown', text, under: 2 }]),
-    ],
-  };
-}
-
-function documentFrame(dossier: PrintedDossier, lang: Lang): Omit<PdfDocument, 'blocks'> {
-  const w = inLang(downloadWords, lang);
-  const { candidature, content, deposit } = dossier;
   const status = [!deposit && w.draft, candidature.standing === 'rehearsal' && w.fictitious].filter(Boolean);
   return {
+    layout: 'designed',
     standard: 'ua-1',
     lang,
     cover: true,
     title: content.title[lang],
+    subtitle: w.application,
+    coverText: call.name[lang],
+    coverPicture: cover && { ...cover, credit: content.cover?.credit ?? '' },
+    colour: look.colour ?? undefined,
     status: status.join(' – ') || undefined,
     meta: coverFacts(dossier, lang),
+    opening: [
+      ...firstPage(dossier, printing),
+      // They are in their chapters too, and come first only where the first page has no data.
+      ...(content.overview?.length ? [] : chapter(w.keyFigures, figures.keyFigures())),
+    ],
     contents: w.contents,
+    // With a single criterion, the contents would have one line for all the answers.
+    contentsDepth: call.content.criteria.length === 1 ? 2 : 1,
+    blocks: chapters(dossier, figures, printing),
+    images: files,
+    isImportable: true,
     footer: '',
     at: dossier.at,
   };
 }
 
-type Written<Block> = (text: string, rich: RichAnswer | undefined) => Block[];
-
-/** The chapters and charts that differ between layouts. */
-interface LayoutParts<Block> {
-  readonly territory?: readonly string[];
-  readonly sources?: readonly (Block | PdfBlock)[];
-  readonly drawChart?: DrawChart<Block>;
-}
-
-function chapters<Block>(
-  dossier: PrintedDossier,
-  lang: Lang,
-  figures: PrintedFigures,
-  written: Written<Block>,
-  { territory = dossier.content.territory, sources, drawChart }: LayoutParts<Block> = {},
-): (Block | PdfBlock)[] {
+function chapters(dossier: PrintedDossier, figures: PrintedFigures, printing: Printing): DocumentPart[] {
+  const { lang } = printing;
   const w = inLang(downloadWords, lang);
   const { content, call, deposit } = dossier;
   const checksum: PdfBlock[] = deposit ? [{ kind: 'hash', label: w.checksum, value: deposit.sha256 }] : [];
   return [
-    ...chapter<PdfBlock>(
-      filingWords.territory[lang],
-      territory?.length ? [{ kind: 'paragraph', text: territory.join(', ') }] : [],
-    ),
     ...chapter(
       fillingWords.questionnaire[lang],
       content.questionnaire
@@ -165,8 +87,8 @@ function chapters<Block>(
     ),
     ...call.content.criteria.flatMap((criterion, rank) =>
       chapter(`${rank + 1}. ${criterion.name[lang]}`, [
-        ...answerBlocks(dossier, criterion, lang, written),
-        ...figures.ofCriterion(criterion.key, drawChart),
+        ...answerBlocks(dossier, criterion, printing),
+        ...figures.ofCriterion(criterion.key),
         ...figures.cautions(criterion.key),
         ...missingFigures(dossier, criterion, lang),
       ]),
@@ -178,21 +100,20 @@ function chapters<Block>(
     ...chapter(w.letters, letterBlocks(dossier, lang)),
     ...chapter(filingWords.recommendations[lang], recommendationBlocks(content, lang)),
     ...chapter(w.attachments, attachmentBlocks(dossier, lang)),
-    ...(sources ?? chapter(w.sources, figures.sources())),
+    ...chapter(overviewWords.notes[lang], [
+      ...(content.territory?.length ? [muted(w.covers(content.territory.join(', ')))] : []),
+      ...(figures.notes().length > 0 ? [numberedNotes(figures.notes())] : []),
+    ]),
     ...checksum,
   ];
 }
 
-function chapter<Block>(title: string, blocks: readonly Block[]): (Block | PdfBlock)[] {
+function chapter(title: string, blocks: readonly DocumentPart[]): DocumentPart[] {
   return blocks.length === 0 ? [] : [{ kind: 'heading', level: 1, text: title }, ...blocks];
 }
 
 function muted(text: string): PdfBlock {
   return { kind: 'paragraph', text, muted: true };
-}
-
-function summaryBlocks({ content: { summary } }: PrintedDossier, lang: Lang): PdfBlock[] {
-  return summary ? [{ kind: 'paragraph', text: textIn(summary, lang), lang: langOf(summary, lang) }] : [];
 }
 
 function coverFacts({ content, deposit, external, at }: PrintedDossier, lang: Lang): PdfFact[] {
@@ -219,19 +140,19 @@ function reasonOf(filled: Filled<unknown> | undefined, lang: Lang): string | nul
     : null;
 }
 
-function answerBlocks<Block>(
+function answerBlocks(
   { content: { answers } }: PrintedDossier,
   criterion: CallCriterion,
-  lang: Lang,
-  written: Written<Block>,
-): (Block | PdfBlock)[] {
+  printing: Printing,
+): DocumentPart[] {
+  const { lang } = printing;
   const asks = !repeatsItsName(criterion);
-  return criterion.questions.flatMap(({ key, ask }): (Block | PdfBlock)[] => {
+  return criterion.questions.flatMap(({ key, ask }): DocumentPart[] => {
     const { answer, rich } = answers.find((one) => one.question === key) ?? {};
     return [
       ...(asks ? [{ kind: 'heading', level: 2, text: ask[lang] } as const] : []),
       ...(answer && 'given' in answer
-        ? withAnswerKey(written(answer.given, rich), key, rich?.text ?? answer.given)
+        ? withAnswerKey(writtenBlocks(answer.given, rich, printing), key, rich?.text ?? answer.given)
         : withAnswerKey([muted(reasonOf(answer, lang) ?? downloadWords.missing[lang])], key, '')),
     ];
   });
@@ -250,16 +171,13 @@ function missingFigures({ call, content }: PrintedDossier, { key }: CallCriterio
   ];
 }
 
-function governanceBlocks({ governance }: Frozen, lang: Lang): PdfBlock[] {
+function governanceBlocks({ governance }: Frozen, lang: Lang): DocumentPart[] {
   if (!governance?.seats.length) return [];
   const w = inLang(governanceWords, lang);
   const groups = colleges(governance.seats);
   const total = groups.reduce((sum, one) => sum + one.seats, 0);
-  const bars = groups.map(({ college, seats }) => ({
-    label: college,
-    value: seats,
-    text: formatNumber(seats, lang),
-  }));
+  const items = groups.map(({ college, seats }) => ({ label: college, value: exactValue(seats, 'number') }));
+  const title = downloadWords.seatsByCategory[lang](formatNumber(total, lang));
   const rows = governance.seats.map((one) => [
     one.college,
     [holders[one.holder][lang], one.name, one.capacity, one.presides && w.presides, one.byRight && w.byRight]
@@ -268,7 +186,7 @@ function governanceBlocks({ governance }: Frozen, lang: Lang): PdfBlock[] {
     formatNumber(one.seats, lang),
   ]);
   return [
-    { kind: 'chart', caption: downloadWords.seatsByCategory[lang](formatNumber(total, lang)), bars },
+    blockPart({ kind: 'chart', shape: 'bars', title, items }),
     { kind: 'table', caption: downloadWords.composition[lang], head: [w.college, w.holder, w.seats], rows },
   ];
 }
@@ -315,26 +233,22 @@ export function commitmentTable(
 function commitmentBlocks(
   { content: { commitments, overview }, deposit }: PrintedDossier,
   lang: Lang,
-): PdfBlock[] {
+): DocumentPart[] {
   if (commitments.length === 0) return [];
   const w = inLang(downloadWords, lang);
   const cash = commitments.filter((one) => one.kind === 'cash');
   // Earlier versions keep their bytes.
   const showsKnownPart = !deposit || (deposit.documentVersion ?? 1) >= 3;
-  const bars = [...Map.groupBy(cash, (one) => one.owner)].map(([label, own]) => {
+  const items = [...Map.groupBy(cash, (one) => one.owner)].map(([label, own]): Item => {
     const { total, known, knownCount } = sumAmounts(own.map(cents));
     if (showsKnownPart && total === null && knownCount > 0)
-      return {
-        label,
-        value: Number(known),
-        text: `${lowerBoundWords.atLeast[lang]} ${formatAmount(known, lang)}`,
-      };
-    return { label, value: total === null ? null : Number(total), text: formatAmount(total, lang) };
+      return { label, value: { precision: 'atLeast', amount: Number(known), unit: 'cents' } };
+    return { label, value: exactValue(total === null ? null : Number(total), 'cents') };
   });
-  const isWorthAChart = bars.filter((one) => one.value !== null).length > 1;
+  const isWorthAChart = items.filter((one) => one.value.amount !== null).length > 1;
   return [
     commitmentTable(commitments, lang, deposit !== null && !overview),
-    ...(isWorthAChart ? [{ kind: 'chart', caption: w.cashByPartner, bars } as const] : []),
+    ...(isWorthAChart ? [blockPart({ kind: 'chart', shape: 'bars', title: w.cashByPartner, items })] : []),
   ];
 }
 

@@ -1,6 +1,8 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import type { Item } from '#kit/blocks/block.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import type { PdfBar, PdfBlock } from '#kit/pdf/pdf-document.ts';
+import { type BlockPart, blockPart } from '#kit/pdf/designed-document.ts';
+import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
 import type { CallContent, CallIndicator } from '../../model/call-content.rules.ts';
 import type { DepositFigure, Frozen } from '../../model/deposit-content.rules.ts';
 import { withoutCodes } from '../../model/overview.rules.ts';
@@ -8,8 +10,6 @@ import { exportedFigure } from '../dossier/figures/figure.component.tsx';
 import { downloadWords } from './messages.ts';
 
 const keyFiguresMax = 6;
-
-export type DrawChart<Drawn> = (title: string, bars: PdfBar[], shape: 'bars' | 'columns') => Drawn;
 
 interface Given {
   readonly indicator: CallIndicator;
@@ -50,7 +50,7 @@ export class PrintedFigures {
   }
 
   /** A table, a chart for each figure that has earlier values, and one for figures of the same unit and perimeter. */
-  ofCriterion<Drawn = PdfBlock>(key: string, draw?: DrawChart<Drawn>): (PdfBlock | Drawn)[] {
+  ofCriterion(key: string): (PdfBlock | BlockPart)[] {
     const lang = this.#lang;
     const w = inLang(downloadWords, lang);
     const given = this.#given.filter(({ indicator }) => indicator.criterion === key);
@@ -61,23 +61,23 @@ export class PrintedFigures {
       this.#perimeter(figure),
       this.#dated(figure),
     ]);
-    const series = given.flatMap(({ indicator, figure }): (PdfBlock | Drawn)[] => {
+    const series = given.flatMap(({ indicator, figure }): BlockPart[] => {
       if (!figure.earlier) return [];
-      const bars = [...figure.earlier, figure].map((one) => this.#bar(this.#dated(one), one));
-      const caption = `${indicator.name[lang]} (${this.#perimeter(figure)})`;
-      return [draw?.(caption, bars, 'columns') ?? { kind: 'chart', caption, bars }];
+      const items = [...figure.earlier, figure].map((one) => this.#bar(this.#dated(one), one));
+      const title = `${indicator.name[lang]} (${this.#perimeter(figure)})`;
+      return [blockPart({ kind: 'chart', shape: 'columns', title, items })];
     });
     const comparable = Map.groupBy(
       given.filter(({ figure }) => figure.value !== null && figure.unit.fr !== ''),
       ({ figure }) => `${figure.unit.fr}\n${figure.perimeter.fr}`,
     );
-    const comparisons = [...comparable.values()].flatMap(([first, ...others]): (PdfBlock | Drawn)[] => {
+    const comparisons = [...comparable.values()].flatMap(([first, ...others]): BlockPart[] => {
       if (!first || others.length === 0) return [];
-      const bars = [first, ...others].map(({ indicator, figure }) =>
+      const items = [first, ...others].map(({ indicator, figure }) =>
         this.#bar(`${indicator.name[lang]}, ${this.#dated(figure)}`, figure),
       );
-      const caption = w.comparison(this.#perimeter(first.figure));
-      return [draw?.(caption, bars, 'bars') ?? { kind: 'chart', caption, bars }];
+      const title = w.comparison(this.#perimeter(first.figure));
+      return [blockPart({ kind: 'chart', shape: 'bars', title, items })];
     });
     const head = [w.indicator, w.value, w.perimeter, w.dateAndSource];
     const notes = given.flatMap(({ indicator, figure }): PdfBlock[] =>
@@ -139,8 +139,9 @@ export class PrintedFigures {
     return [figure.note?.[lang], noted].filter(Boolean).join(' ');
   }
 
-  #bar(label: string, figure: DepositFigure): PdfBar {
-    return { label, value: figure.value, text: exportedFigure(figure, this.#lang) };
+  #bar(label: string, figure: DepositFigure): Item {
+    const text = exportedFigure(figure, this.#lang);
+    return { label, value: { precision: 'stored', amount: figure.value, unit: null, text } };
   }
 
   #dated(figure: DepositFigure): string {

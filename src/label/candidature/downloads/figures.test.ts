@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { strFromU8, unzipSync } from 'fflate';
+import type { DesignedDocument } from '#kit/pdf/designed-document.ts';
 import { renderDocx } from '#kit/pdf/docx.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
-import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { sampleLetterhead } from '../../../../test/harness/letterhead.ts';
 import { pdfText, withoutPdftotext } from '../../../../test/harness/pdf-text.ts';
 import type { CallContent } from '../../model/call-content.rules.ts';
@@ -36,7 +36,9 @@ const call = {
 const figures = Object.entries(given).map(([indicator, one]) => ({ indicator, figure: { given: one } }));
 const printed = new PrintedFigures(call, { figures } as unknown as Frozen, 'en');
 const blocks = [...printed.keyFigures(), ...printed.ofCriterion('size'), ...printed.sources()];
-const document: PdfDocument = {
+const document: DesignedDocument = {
+  layout: 'designed',
+  subtitle: 'Armor',
   standard: 'ua-1',
   lang: 'en',
   title: 'Application',
@@ -48,9 +50,9 @@ const document: PdfDocument = {
 const captions = ['Digital (Armor)', downloadWords.comparison.en('Armor')];
 
 test('a figure is charted with its earlier values, and with the known figures of the same unit', () => {
-  const charts = blocks.filter((one) => one.kind === 'chart');
+  const charts = blocks.flatMap((one) => (one.kind === 'block' ? one.block : []));
   assert.deepEqual(
-    charts.map(({ caption, bars }) => [caption, ...bars.map((bar) => `${bar.label} ${bar.value}`)]),
+    charts.map(({ title, items }) => [title, ...items.map((bar) => `${bar.label} ${bar.value.amount}`)]),
     [
       [captions[0], '2024\u00a0[2] 0', '2025\u00a0[3] 510', '2026\u00a0[1] 640'],
       [captions[1], 'Digital, 2026\u00a0[1] 640', 'Marine, 2026\u00a0[1] 230'],

@@ -12,7 +12,7 @@ import { filesOf, type Look } from '../../model/rich-answer.rules.ts';
 import type { Deposit } from '../candidatures/deposits.queries.ts';
 import { filedVersion } from '../filing/filed-version.queries.ts';
 import { appendicesOf } from './appendices.component.ts';
-import { dossierDocument, plainDocument } from './document.component.ts';
+import { dossierDocument } from './document.component.ts';
 import {
   type DossierVersion,
   expertVersion,
@@ -54,18 +54,13 @@ export async function dossierSource(
   }
   const pictureBytes = [...files.values()].reduce((sum, file) => sum + file.length, 0);
   const appended = edition === 'complete' ? await appendicesOf(ctx.files, printed, pictureBytes, lang) : null;
-  const isPlain = !appended && deposit !== null && (deposit.documentVersion ?? 1) < 3;
   const head = await letterheadOf(ctx, candidature.organisationId, deposit?.at);
-  const siteLogo = isPlain ? null : (files.get(look.logo?.sha256 ?? '') ?? null);
+  const siteLogo = files.get(look.logo?.sha256 ?? '') ?? null;
   return {
-    document: inTimeZone(deposit?.timeZone, () =>
-      isPlain
-        ? plainDocument(printed, lang)
-        : {
-            ...dossierDocument(printed, { lang, look, files }),
-            ...(appended && { appendices: appended.appendices }),
-          },
-    ),
+    document: inTimeZone(deposit?.timeZone, () => ({
+      ...dossierDocument(printed, { lang, look, files }),
+      ...(appended && { appendices: appended.appendices }),
+    })),
     head: { ...head, logo: head.logo ?? siteLogo },
     nameIds: letters.filter((one) => one.signatoryName !== null).map((one) => one.id),
     erasedAt: await signatoryErasedAt(ctx, printed),

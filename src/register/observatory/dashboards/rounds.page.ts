@@ -1,6 +1,8 @@
 // A year's public rounds as files: a PDF with their charts, and a table.
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { type Cents, formatShortAmount } from '#kit/base/money.ts';
+import type { Item } from '#kit/blocks/block.ts';
+import { exactValue } from '#kit/blocks/value.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { wholeYear } from '#kit/dates/period.ts';
@@ -8,10 +10,8 @@ import { toCsv } from '#kit/formats/csv.ts';
 import { csvDownload, download } from '#kit/http/answers.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import type { DataBlock, Drawing } from '#kit/pdf/dossier.ts';
+import { blockPart, type DocumentPart, inRows, numberedNotes } from '#kit/pdf/designed-document.ts';
 import { renderHandout } from '#kit/pdf/handout.ts';
-import type { Leaflet } from '#kit/pdf/leaflet.ts';
-import type { PdfBar } from '#kit/pdf/pdf-document.ts';
 import { sourceName } from '#register/actors/core/source-name.rules.ts';
 import { publicReader } from '#register/actors/core/visibility.queries.ts';
 import { factKinds } from '#register/actors/figures/data/fact.rules.ts';
@@ -45,33 +45,39 @@ function stageOf({ fact }: NamedRound, lang: Lang): string {
   return fact.kind ? factKinds[fact.kind][lang] : '';
 }
 
-function barOf(label: string, cents: Cents, lang: Lang): PdfBar {
-  return { label, value: Number(cents), text: formatShortAmount(cents, lang) };
+function barOf(label: string, cents: Cents): Item {
+  return { label, value: exactValue(Number(cents), 'cents') };
 }
 
-function chart(title: string, shape: Drawing['shape'], items: readonly PdfBar[], caveat = ''): DataBlock[] {
-  if (items.length === 0) return [];
-  const content = { kind: 'drawing', shape, items } as const;
-  return [{ kind: 'data', title, content, source: caveat, noted: { caption: '', number: 1 } }];
+function chart(
+  title: string,
+  shape: 'bars' | 'columns',
+  items: readonly Item[],
+  caveat = '',
+): DocumentPart[] {
+  return items.length === 0 ? [] : [blockPart({ kind: 'chart', shape, title, items, caveat }, 1)];
 }
 
 /** A round that is known only by its year is in no quarter. A quarter without any known round has no column. */
-function quarterChart({ rounds }: YearRounds, lang: Lang): DataBlock[] {
+function quarterChart({ rounds }: YearRounds, lang: Lang): DocumentPart[] {
   const w = inLang(fundingWords, lang);
   const byQuarter = Map.groupBy(rounds, ({ fact }) => Math.ceil(Number(fact.date.slice(5, 7)) / 3));
   const undated = byQuarter.get(0) ?? [];
   if (undated.length === rounds.length) return [];
-  const columns = [1, 2, 3, 4].map((quarter): PdfBar => {
+  const columns = [1, 2, 3, 4].map((quarter): Item => {
     const own = byQuarter.get(quarter);
     return own
-      ? barOf(w.quarter(quarter), sumOf(own), lang)
-      : { label: w.quarter(quarter), value: null, text: w.noneKnown };
+      ? barOf(w.quarter(quarter), sumOf(own))
+      : {
+          label: w.quarter(quarter),
+          value: { precision: 'stored', amount: null, unit: 'cents', text: w.noneKnown },
+        };
   });
   const caveat = undated.length > 0 ? w.inNoQuarter(formatShortAmount(sumOf(undated), lang)) : '';
   return chart(w.byQuarter, 'columns', columns, caveat);
 }
 
-function roundBlocks(known: YearRounds, lang: Lang): Leaflet['blocks'] {
+function roundBlocks(known: YearRounds, lang: Lang): DocumentPart[] {
   const w = inLang(fundingWords, lang);
   const { rounds } = known;
   const { largest, byStage } = fundingOf(rounds);
@@ -82,7 +88,8 @@ function roundBlocks(known: YearRounds, lang: Lang): Leaflet['blocks'] {
     first && companies > 1 && 3n * ofFirst > total
       ? w.oneCompany(first.name, formatShortAmount(ofFirst, lang))
       : '';
-  const bars = largest.slice(0, barsMax).map((one) => barOf(one.name, one.cents, lang));
+  const bars = largest.slice(0, barsMax).map((one) => barOf(one.name, one.cents));
+  const stages = byStage.map((one) => barOf(one.name[lang], one.cents));
   const rows = rounds
     .slice(0, rowsMax)
     .map((one) => [
@@ -94,13 +101,7 @@ function roundBlocks(known: YearRounds, lang: Lang): Leaflet['blocks'] {
   return [
     { kind: 'heading', level: 1, text: w.total(formatShortAmount(total, lang), companies) },
     ...chart(w.largest, 'bars', bars, caveat),
-    { kind: 'endOfBrief' },
-    ...quarterChart(known, lang),
-    ...chart(
-      w.byStage,
-      'bars',
-      byStage.map((one) => barOf(one.name[lang], one.cents, lang)),
-    ),
+    ...inRows([...quarterChart(known, lang), ...chart(w.byStage, 'bars', stages)], 2),
     { kind: 'heading', level: 1, text: rounds.length > rowsMax ? w.firstRounds(rowsMax) : w.allRounds },
     { kind: 'table', caption: '', head: [w.company, w.amount, w.stage, w.date], rows },
   ];
@@ -120,7 +121,7 @@ export const downloadRoundsPdf: Screen = async (visit) => {
   const lines = [{ text: w.details, link }];
   const pdf = await renderHandout(
     {
-      layout: 'brochure',
+      layout: 'designed',
       standard: 'ua-1',
       lang,
       title: w.title(known.year),
@@ -129,7 +130,7 @@ export const downloadRoundsPdf: Screen = async (visit) => {
       meta: [{ label: '', value: w.readOn(formatPartialDate(day, lang)) }],
       blocks: [
         ...roundBlocks(known, lang),
-        { kind: 'numberedNotes', notes: [note] },
+        numberedNotes([note]),
         { kind: 'contact', title: w.online, name: site.identity.name, address: [], lines },
       ],
       footer: '',

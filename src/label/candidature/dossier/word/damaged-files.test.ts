@@ -21,7 +21,8 @@ const text =
 const exported = await renderDocx(
   {
     ...{
-      layout: 'dossier',
+      layout: 'designed',
+      isImportable: true,
       lang: 'fr',
       cover: true,
       title: 'Armor',

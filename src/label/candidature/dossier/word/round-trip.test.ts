@@ -10,7 +10,7 @@ import { readWord } from '#kit/word/read-word.ts';
 import { deepList, editorDocument } from '../../../../../test/harness/editor-documents.ts';
 import { sampleLetterhead } from '../../../../../test/harness/letterhead.ts';
 import { bodyOf, withBody } from '../../../../../test/harness/word-import-files.ts';
-import { writtenBlocks } from '../../downloads/answer-blocks.component.ts';
+import { dataBlock, writtenBlocks } from '../../downloads/answer-blocks.component.ts';
 import { embedWords } from '../embeds/messages.ts';
 import { withWordEdits } from './edits.rules.ts';
 import { keyOfEmbed, withAnswerKey } from './keys.rules.ts';
@@ -115,7 +115,8 @@ function exported(texts: readonly string[], lang: string): Promise<Uint8Array> {
   ]);
   const document = {
     ...{
-      layout: 'dossier',
+      layout: 'designed',
+      isImportable: true,
       lang,
       cover: true,
       title: 'Dossier fictif',
@@ -126,7 +127,7 @@ function exported(texts: readonly string[], lang: string): Promise<Uint8Array> {
     blocks: [
       { kind: 'heading', level: 1, text: '1. Projet' },
       ...answers,
-      { kind: 'chart', caption: 'Emplois', bars: items },
+      dataBlock(blocks[1], 'Emplois', { ...printing, lang }),
       { kind: 'heading', level: 1, text: 'Lettres' },
       { kind: 'heading', level: 2, text: 'Banque du Port' },
       { kind: 'paragraph', text: 'Nous soutenons ce projet.' },

@@ -1,0 +1,57 @@
+// Pictures in a word processor's file. A JPEG holds only its file's name, which `withStableBytes` replaces.
+import { ImageRun, Paragraph } from 'docx';
+import { type Picture, type PictureRow, pictureFileName } from './designed-document.ts';
+import { layoutTable } from './docx-tables.ts';
+import { clean, type DocxPart, paragraph, small, textWidth, tight } from './docx-text.ts';
+import { printedRow } from './rich-text-blocks.ts';
+
+const twipsPerMillimetre = 1440 / 25.4;
+const pixelsPerMillimetre = 96 / 25.4;
+
+/** `width` is in pixels. */
+function jpegRun(picture: Picture, width: number): ImageRun {
+  return new ImageRun({
+    type: 'jpg',
+    data: Buffer.from(pictureFileName(picture)),
+    transformation: { width, height: (width * picture.height) / picture.width },
+    altText: { name: 'Image', description: clean(picture.alt) },
+  });
+}
+
+/** As wide as the text, unless it is smaller or would be higher than `heightMax` pixels. */
+export function pictureParts(picture: Picture, caption: string, heightMax: number): Paragraph[] {
+  const width = Math.min(picture.width, textWidth / 15, (heightMax * picture.width) / picture.height);
+  return [
+    new Paragraph({ keepNext: true, alignment: 'center', children: [jpegRun(picture, width)] }),
+    paragraph(caption, { alignment: 'center' }, small),
+  ];
+}
+
+/** Pictures side by side are a table without lines, with their captions in a second row. */
+export function pictureRowParts(row: PictureRow): DocxPart[] {
+  const printed = printedRow(row, textWidth / twipsPerMillimetre);
+  const isAlone = printed.length === 1;
+  const hasCaptions = printed.some(({ caption }) => caption !== '');
+  const look = { alignment: 'center', ...(!isAlone && { spacing: { after: 60 } }) } as const;
+  const pictures = printed.map(
+    ({ picture, width }) =>
+      new Paragraph({
+        ...look,
+        keepNext: hasCaptions,
+        children: [jpegRun(picture, width * pixelsPerMillimetre)],
+      }),
+  );
+  const captions = printed.map(({ caption }) => paragraph(caption, look, small));
+  if (isAlone) return [...pictures, ...captions];
+  const rows = (hasCaptions ? [pictures, captions] : [pictures]).map((cells) => cells.map((one) => [one]));
+  const widths = printed.map(({ cell }) => cell * twipsPerMillimetre);
+  const cellLook = {
+    verticalAlign: hasCaptions ? 'bottom' : 'center',
+    margins: { left: 56, right: 56 },
+  } as const;
+  // Two tables that touch would become one.
+  return [
+    layoutTable(rows, widths, (y) => (y === 0 ? cellLook : { margins: cellLook.margins })),
+    paragraph('', tight),
+  ];
+}
