@@ -44,7 +44,7 @@ const unsealed: Readonly<Record<string, string>> = {
   'it only dates the news of a feed': 'register.actor.public_since register.need.public_since',
   'it only keeps a reminder from being mailed twice, and drafts are private': 'intake.draft_reminder',
   'a team’s working notes on its draft, which are never filed':
-    'label.question_owner label.question_comment label.word_import',
+    'label.question_owner label.question_comment label.word_import label.plan_import',
   'it only keeps an upgrade from starting a reminder':
     'label.candidature.gets_reminder intake.late_filing.gets_reminder',
   'it only orders the calendar files of one person': 'events.registration.revision',

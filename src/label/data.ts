@@ -12,6 +12,7 @@ import { filingData } from './candidature/filing/data.ts';
 import { lettersData } from './candidature/letters/data.ts';
 import { openingData } from './candidature/opening/data.ts';
 import { planData } from './candidature/plan/data.ts';
+import { planImportData } from './candidature/plan/spreadsheet/data.ts';
 import { teamData } from './candidature/team/data.ts';
 import { territoriesData } from './candidature/territories/data.ts';
 import { externalData } from './elsewhere/external/data.ts';
@@ -36,6 +37,7 @@ export const labelData: readonly DataDeclaration[] = [
   lettersData,
   dossierData,
   planData,
+  planImportData,
   filingData,
   downloadsData,
   openingData,

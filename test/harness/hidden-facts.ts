@@ -192,6 +192,7 @@ const ofTheTeam: readonly string[] = [
   `insert into label.word_import select ID(word), c.id, 'applied', M || '.docx',
      jsonb_build_object('parts', '[]'::jsonb, 'notices', '[]'::jsonb, 'pictures', '[]'::jsonb, 'lostPictures', 0),
      '[]', '[]', AT, BY from FOREIGN`,
+  `insert into label.plan_import select ID(planimport), c.id, M || '.xlsx', '{}', false, AT from FOREIGN`,
   `insert into label.piece_blank select ID(blank), c.id, 'budget', M, AT, BY from FOREIGN`,
   `insert into evidence.piece select ID(piece), 'label/candidature/' || c.id, 'budget', M || '.pdf', 'application/pdf', 9, ${sha},
      AT, 'test' from FOREIGN`,

@@ -14,6 +14,7 @@ export const readOnlyRoutes: Readonly<Record<string, string>> = {
   '/territoire/personnes/import': 'previews a file',
   '/candidatures/externes/formulaire': 'previews a file',
   '/candidatures/:slug/externe/appel/formulaire': 'previews a file',
+  '/candidatures/:slug/dossier/plan/import': 'previews a file',
   '/reseau/territoires/import': 'previews a file',
   '/financements/dossiers/:id/start-up': 'previews a file',
   '/journal/point-de-controle': 'checks a saved checkpoint',

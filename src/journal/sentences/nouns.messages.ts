@@ -195,6 +195,7 @@ export const nouns: Phrases = {
   passkey: ['une clé d’accès', 'a passkey'],
   passkey_requirement: ['l’obligation d’une clé d’accès', 'the passkey requirement'],
   past_candidature: ['une candidature passée', 'a past application'],
+  plan_import: ['l’import d’un plan', 'the import of a plan'],
   past_import: ['un import de labels passés', 'an import of past labels'],
   past_step: ['une étape d’une candidature passée', 'a step of a past application'],
   payment: ['un paiement', 'a payment'],

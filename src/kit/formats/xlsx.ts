@@ -1,5 +1,5 @@
 // Import this file with `await import()`: the library is large, and most processes never write a workbook.
-import { type ColumnDef, writeXlsx, writeXlsxStream } from 'hucre/xlsx';
+import { type ColumnDef, type Cell as WrittenCell, writeXlsx, writeXlsxStream } from 'hucre/xlsx';
 import { isPlainDate } from '../dates/calendar.ts';
 import { xmlCharacters } from './xml.ts';
 
@@ -69,6 +69,48 @@ export function xlsxOfSheets(sheets: readonly Sheet[]): Promise<Uint8Array> {
         ...rows.map((row) => row.map((cell, index) => typedCell(cell, columns[index]))),
       ],
       freezePane: { rows: 1 },
+    })),
+  });
+}
+
+export interface GridCell {
+  /** With a formula, its result. */
+  readonly value: Cell;
+  /** Written by Totem, without the equals sign. It never holds a user's text. */
+  readonly formula?: string;
+  readonly type?: SheetColumn['type'];
+  readonly isBold?: boolean;
+  /** Coloured, as something left to fill in. */
+  readonly isMarked?: boolean;
+}
+
+export interface GridSheet {
+  readonly name: string;
+  /** In characters. */
+  readonly widths: readonly number[];
+  readonly rows: readonly (readonly GridCell[])[];
+  readonly hasHeader?: boolean;
+}
+
+/** A workbook whose sheets are laid out cell by cell, and may hold formulas. */
+export function xlsxOfGrids(sheets: readonly GridSheet[]): Promise<Uint8Array> {
+  const cellOf = ({ value, formula, type = 'text', isBold, isMarked }: GridCell): Partial<WrittenCell> => ({
+    value: typedCell(value, undefined),
+    ...(formula && { formula, formulaResult: value }),
+    style: {
+      ...(type !== 'number' && !(formula && type === 'text') && { numFmt: layouts[type].numFmt }),
+      ...(isBold && { font: { bold: true } }),
+      ...(isMarked && { fill: { type: 'pattern', pattern: 'solid', fgColor: { rgb: 'FFF2CC' } } }),
+      alignment:
+        type === 'text' ? { vertical: 'top', wrapText: true } : { vertical: 'top', horizontal: 'right' },
+    },
+  });
+  return writeXlsx({
+    sheets: sheets.map(({ name, widths, rows, hasHeader }) => ({
+      name,
+      columns: widths.map((width) => ({ width })),
+      rows: rows.map((row) => row.map(cellOf)),
+      ...(hasHeader && { freezePane: { rows: 1, columns: 1 } }),
     })),
   });
 }

@@ -53,11 +53,17 @@ export interface UnstoredImportSpec<Place, Item, Event>
 
 type Unstored<Place> = Draft<UnstoredImport<Place>>;
 
-const bytesMax = 10_000_000;
+export const bytesMax = 10_000_000;
 /** A form may weigh 1 MB. */
 const packedMax = 900_000;
 
-function unpack(packed: string): Buffer {
+/** A file as a hidden field holds it. Null if it is too large. */
+export function pack(bytes: Uint8Array): string | null {
+  const packed = bytes.length > bytesMax ? null : deflateSync(bytes).toString('base64url');
+  return packed !== null && packed.length <= packedMax ? packed : null;
+}
+
+export function unpack(packed: string): Buffer {
   try {
     return inflateSync(Buffer.from(packed, 'base64url'), { maxOutputLength: bytesMax });
   } catch {
@@ -157,9 +163,8 @@ function uploadForm<Place, Item, Event>(spec: UnstoredImportSpec<Place, Item, Ev
         ? await readTableBytes(Buffer.from(pasted), { field: 'pasted', lang, format }, reduce)
         : await readTableUpload(file, { field, lang, format }, reduce);
       if (!table.ok) return table;
-      const { bytes } = table.value;
-      const packed = bytes.length > bytesMax ? null : deflateSync(bytes).toString('base64url');
-      if (packed === null || packed.length > packedMax)
+      const packed = pack(table.value.bytes);
+      if (packed === null)
         return refuse({ field, code: 'FILE_UNREAD', sentence: uploadWords.tooLarge[lang] });
       const draft = draftOf(visit, place, table.value, sent);
       const read = await readDraft(spec, visit, draft, sent);

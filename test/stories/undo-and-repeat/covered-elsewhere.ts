@@ -122,6 +122,12 @@ export const undoneElsewhere: readonly Exemption[] = [
     '/candidatures/:slug/dossier/questions/:key/commentaires reopened',
   ],
   [
+    'src/label/candidature/plan/spreadsheet/spreadsheet.story.test.ts',
+    'a pasted budget is previewed, imported once, updated and undone',
+    '/candidatures/:slug/dossier/plan/import/suite undo',
+    'plan_import.undone',
+  ],
+  [
     'src/label/elsewhere/external/external.story.test.ts',
     'nothing of an external call shows outside its team',
     '/candidatures/:slug/externe/restauration',
@@ -315,6 +321,12 @@ export const repeatedElsewhere: readonly Exemption[] = [
     'src/label/candidature/dossier/word/word-import.story.test.ts',
     'Totem’s own DOCX comes back with its corrections only',
     '/candidatures/:slug/dossier/word',
+  ],
+  [
+    'src/label/candidature/plan/spreadsheet/spreadsheet.story.test.ts',
+    'a pasted budget is previewed, imported once, updated and undone',
+    '/candidatures/:slug/dossier/plan/import',
+    'plan.imported',
   ],
   [
     'src/label/elsewhere/import/import.story.test.ts',

@@ -2,6 +2,7 @@ import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, signedIn, those } from '#kit/http/route-line.ts';
 import { supportPermissions } from '../../core/permissions.ts';
 import { commitmentCorrection } from '../commitments/correction.page.ts';
+import { planSpreadsheetRoutes } from '../plan/spreadsheet/routes.ts';
 import { postQuestion, showQuestion } from './answers/question.page.tsx';
 import {
   postAmendment,
@@ -62,4 +63,5 @@ export const dossierRoutes: readonly Route[] = [
   at('POST', '/candidatures/:slug/dossier/gouvernance', signedIn(), postGovernance),
   at('POST', '/candidatures/:slug/dossier/chiffres/:key/registre', signedIn(), postCount),
   ...wordImportRoutes,
+  ...planSpreadsheetRoutes,
 ];

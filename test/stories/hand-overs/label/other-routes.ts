@@ -54,6 +54,10 @@ export const otherRoutes: Readonly<Record<string, string>> = {
     'dossier/word/:id/annulation',
     'dossier/word/:id/parties',
   ]),
+  ...because('It enters the plan from a spreadsheet: see spreadsheet.story.test.ts.', [
+    'dossier/plan/import',
+    'dossier/plan/import/suite',
+  ]),
   ...because('It organises the team’s own work.', [
     'dossier/equipe',
     'dossier/presentation',

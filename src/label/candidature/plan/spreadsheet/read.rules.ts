@@ -1,0 +1,132 @@
+// What a file says of a plan.
+import { tidyValue } from '#kit/base/text.ts';
+import type { PlanHead } from '../draft.rules.ts';
+import { amountReader } from './cells.rules.ts';
+import { isAmountRole, listsOf } from './columns.rules.ts';
+import { type Asker, FileRefusal, type LeftOut, type Reader } from './doubts.rules.ts';
+import { headingRole, type Side, sideOf, sideOfHeading } from './headings.rules.ts';
+import { type FileLine, linesOf } from './lines.rules.ts';
+import { type FileSheet, type Table, tablesOf } from './tables.rules.ts';
+
+const tablesMax = 30;
+const tableRowsMax = 600;
+
+const rolesRead: Readonly<Record<Side, RegExp>> = {
+  cost: /^(?!(wording|funderKind|kind|state|statedDay|mayBeNamed|action)$)/,
+  income: /^(?!(priority|lead|start|end|target|startValue|value|isRunningCosts)$)/,
+  target: /^(title|action|startValue|value|end|id)$/,
+};
+
+export interface FilePlan {
+  /** Only Totem's own workbook gives it. */
+  readonly head: PlanHead | null;
+  readonly lines: readonly FileLine[];
+  readonly leftOut: readonly LeftOut[];
+}
+
+/** The sheets of Totem's workbook that only repeat the others. */
+export function isCerfaSheet(name: string): boolean {
+  return /^Cerfa 12156, /.test(name);
+}
+
+/** The first sheet of Totem's workbook: the ambition, the priorities, then the years above the balance. */
+function headOf({ rows }: FileSheet): PlanHead | null {
+  const [ambition = [], priorities = [], years = []] = rows.map(({ cells }) => cells.map(tidyValue));
+  if (ambition[0] !== 'Ambition' || !/^Priorit(és|ies)$/.test(priorities[0] ?? '')) return null;
+  const period = years.filter((cell) => /^\d{4}$/.test(cell)).map(Number);
+  return {
+    ambition: ambition[1] ?? '',
+    priorities: [...new Set(priorities.slice(1).filter(Boolean))],
+    period: period.length > 0 ? { first: Math.min(...period), last: Math.max(...period) } : null,
+  };
+}
+
+function namesSide({ sheet, titles, header, rows }: Table): boolean {
+  const texts = [sheet, ...[...titles, ...rows].flatMap(({ cells }) => cells)];
+  const isActions = header.cells.some((cell) => /^(lead|start)$/.test(headingRole(cell) ?? ''));
+  return isActions || header.cells.some(sideOfHeading) || texts.some(sideOf);
+}
+
+/** `first` is the sheet's first table. With `isAmongMany`, the table may be one to leave out. */
+function readTable(table: Table, first: Table, isAmongMany: boolean, reader: Reader): FileLine[] {
+  const { sheet, header, titles, rows } = table;
+  const { ask, leftOut } = reader;
+  if (rows.length > tableRowsMax) throw new FileRefusal('TOO_LARGE');
+  const place = { sheet, line: header.line };
+  const text =
+    (header.cells.length > 0 ? header : rows[0])?.cells.filter(Boolean).slice(0, 4).join(', ') ?? '';
+  const isNamed = namesSide(table);
+  const options = [isNamed ? 'asWritten' : 'mixed', 'cost', 'income', 'skipped'];
+  const answer = ask({
+    kind: 'table',
+    place,
+    texts: [text],
+    options,
+    suggested: isNamed ? 'asWritten' : undefined,
+    isFolded: !isAmongMany,
+  });
+  if (answer === 'skipped') {
+    leftOut.push({ place, text, reason: 'table' });
+    return [];
+  }
+  for (const { line, cells } of titles)
+    leftOut.push({ place: { sheet, line }, text: cells.filter(Boolean).join(', '), reason: 'title' });
+  const lists = listsOf(table, reader);
+  const amounts = lists?.flatMap(({ columns }) =>
+    columns.filter(({ role }) => isAmountRole(role) || role === 'funderAmount'),
+  );
+  const readAmount =
+    amounts &&
+    amountReader(
+      table,
+      first.titles,
+      amounts.map(({ index }) => index),
+      ask,
+    );
+  if (!answer || !lists || !readAmount) return [];
+  if (lists.length === 0) leftOut.push({ place, text, reason: 'table' });
+  return lists.flatMap((list) => {
+    const isActions = list.columns.some(({ role }) => role === 'lead' || role === 'start');
+    const side =
+      answer === 'cost' || answer === 'income'
+        ? (answer as Side)
+        : (list.side ?? (isActions ? 'cost' : undefined));
+    const lines = linesOf({
+      ...reader,
+      table,
+      list: { ...list, side },
+      readAmount,
+      isMixed: answer === 'mixed',
+    });
+    const isLost = (role: string): boolean =>
+      lines.some((line) => line.cells[role]?.text) &&
+      !lines.some((line) => line.cells[role] && rolesRead[line.side].test(role));
+    for (const { index, heading } of list.columns.filter(({ role }) => isLost(role)))
+      leftOut.push({ place: { ...place, column: index }, text: heading, reason: 'column' });
+    return lines;
+  });
+}
+
+/** Throws a `FileRefusal`. While a question is open, its lines are incomplete. */
+export function readFilePlan(sheets: readonly FileSheet[], ask: Asker): FilePlan {
+  const leftOut: LeftOut[] = [];
+  const head = sheets.map(headOf).find(Boolean) ?? null;
+  const tables = sheets
+    .filter((sheet) => !headOf(sheet))
+    .map((sheet) => {
+      const found = sheet.isHidden ? [] : tablesOf(sheet);
+      const reason = sheet.isHidden ? 'hidden' : 'table';
+      const text = sheet.rows[0]?.cells.filter(Boolean).join(', ');
+      if (found.length === 0 && text && !head)
+        leftOut.push({ place: { sheet: sheet.name, line: 1 }, text, reason });
+      return found;
+    });
+  if (tables.flat().length > tablesMax) throw new FileRefusal('TOO_LARGE');
+  if (tables.flat().length === 0 && !head) throw new FileRefusal('NO_TABLE');
+  const lines = tables.flatMap((found) =>
+    found.flatMap((table) =>
+      readTable(table, found[0] ?? table, !head && tables.flat().length > 2, { ask, leftOut }),
+    ),
+  );
+  return { head, lines, leftOut };
+}
