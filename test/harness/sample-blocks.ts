@@ -110,3 +110,27 @@ export const sampleBlocks: Readonly<
     ],
   },
 };
+
+/** What every output prints of each sample, in French. */
+export const sampleTexts: Readonly<Record<keyof typeof sampleBlocks, readonly string[]>> = {
+  figures: ['4 → 12', 'créations par an', '900 k€', 'de la Métropole', '27 %', 'du budget', 'hors apports'],
+  bars: ['Paris', '3,12 Md€', 'Grenoble', 'au moins 850 M€', 'Rennes', 'non connu', 'Nantes', '-400 M€'],
+  columns: ['2024', '534', '2025', '-172', '2026', '772'],
+  steps: ['82', 'start-up', 'Moins de dix ans', '6', 'champions', 'Lumivane en tête'],
+  dots: ['16 sur 67'],
+  parts: [
+    'La Métropole',
+    'à voter',
+    '1,4 M€',
+    'La Région',
+    '700 k€',
+    'Cotisations',
+    '30 k€',
+    'Reste à trouver',
+    '120 k€',
+  ],
+  table: ['Poste', '2027', 'Actions', '530 000 €', 'Équipe', '300 000 €', 'Dépenses', '830 000 €'],
+  profiles: ['Lumivane', 'Photonique', 'Des lasers sobres.', 'Levés', '42 M€', 'Orvalis', 'Salariés', '140'],
+  timeline: ['2029', 'Ouvrir le totem', '300 k€', 'Accélérateur', '905 k€', 'Client public', 'non connu'],
+  picture: ['Fond fictif', 'Meylan', '31', 'Crolles', '9'],
+};

@@ -116,10 +116,6 @@ export function fittedDrawing(block: Block, area: Area, options: LayoutOptions):
   return drawn(block, area, { ...options, size });
 }
 
-export function blockShapes(block: Block, area: Area, options: LayoutOptions): Shape[] {
-  return plainShapes(fittedDrawing(block, area, options).shapes);
-}
-
 /** The rows from `first` to before `last`, on the scale of the whole block. Null if it cannot be split. */
 function slice(block: Block, first: number, last: number): Block | null {
   if (block.kind === 'table') return { ...block, rows: block.rows.slice(first, last) };

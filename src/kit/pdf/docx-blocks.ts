@@ -4,7 +4,7 @@ import type { Block, BlockOf, Item, Profile } from '../blocks/block.ts';
 import { pixelsOf } from '../blocks/cards.ts';
 import { chartScale, timelineScale, yearsOf } from '../blocks/charts.ts';
 import { inks, toneColour } from '../blocks/shapes.ts';
-import { blockTable, itemText, joined, labelled, profileFacts } from '../blocks/text.ts';
+import { blockTable, dotsLegend, itemText, joined, labelled, profileFacts } from '../blocks/text.ts';
 import { type BlockPart, storedPicture } from './designed-document.ts';
 import { pictureParts } from './docx-pictures.ts';
 import { cardMargin, cardTable, layoutTable, rule, writtenTable } from './docx-tables.ts';
@@ -56,7 +56,11 @@ const cellMargins = { top: 30, bottom: 30, left: 60, right: 60 } as const;
 const unbrokenRowsMax = 12;
 
 function drawingTable(block: Block, writer: Writer): DocxPart[] {
-  const { rows } = blockTable(block, writer.lang);
+  // Dots are one bar: the count, on the scale of the total.
+  const isDots = block.kind === 'chart' && block.shape === 'dots';
+  const rows = isDots
+    ? [{ cells: ['', dotsLegend(block, writer.lang)] }]
+    : blockTable(block, writer.lang).rows;
   const bars = barsOf(block, writer);
   const others = Math.max(1, ...rows.map(({ cells }) => cells.length - 1));
   const barWidth = textWidth * (others > 1 ? 0.3 : 0.43);
