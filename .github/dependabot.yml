@@ -8,7 +8,7 @@ updates:
     groups:
       # These can change data folders or issued documents: see Dependencies in CONTRIBUTING.md.
       stored-data:
-        patterns: ['@electric-sql/pglite', '@myriaddreamin/*', docx, fflate, markdown-it, source-sans]
+        patterns: ['@electric-sql/pglite', '@myriaddreamin/*', markdown-it, source-sans]
       passkeys:
         patterns: ['@simplewebauthn/*', '@peculiar/*']
       production:

@@ -9,6 +9,8 @@ import { criteriaFields, publishCohort, writeRules } from '../../test/harness/ch
 import { publishEvent } from '../../test/harness/community-steps.ts';
 import { importFacts } from '../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList } from '../../test/harness/import-steps.ts';
+import { saysReplacement, withLostFile } from '../../test/harness/issued-files.ts';
+import { canReadPdf, pdfText } from '../../test/harness/pdf-text.ts';
 import {
   askToPublish,
   draftReport,
@@ -118,6 +120,11 @@ onPeople('a report is published, frozen, compared with, corrected and withdrawn'
   assert.match(reportCard(first, 'Emplois'), /^Emplois 35 /);
   assert.equal(await checksum(reader, '/rapports-annuels/2025/rapport.pdf?edition=1'), pdf);
   assert.equal(await checksum(reader, '/rapports-annuels/2025/rapport.docx?edition=1'), docx);
+  const copy = await withLostFile(world, pdf, () =>
+    reader.download('/rapports-annuels/2025/rapport.pdf?edition=1'),
+  );
+  await storedRow(world, 'people.issued_document', { kind: 'reports.edition', sha256: sha256(copy) });
+  if (canReadPdf()) assert.ok(saysReplacement(pdfText(copy)));
 
   const neighbour = await territoryLead(world, 'Armor', 'lead@armor.invalid');
   assert.equal((await neighbour.get(`${team}/2025/retrait`)).status, 404);

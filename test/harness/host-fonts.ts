@@ -1,9 +1,6 @@
 // The `skip` options of tests that need one of the host's fonts.
 import { existsSync } from 'node:fs';
 
-/** The released PDFs whose bytes the tests compare were made with Debian's copy of this font. */
-export const withoutDejaVu = withoutFont('truetype/dejavu/DejaVuSansMono.ttf', 'fonts-dejavu-core');
-
 export const withoutNotoCjk = withoutFont('opentype/noto/NotoSansCJK-Regular.ttc', 'fonts-noto-cjk');
 
 function withoutFont(path: string, debianPackage: string): string | false {

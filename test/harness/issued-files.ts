@@ -6,10 +6,27 @@ import { declaredDocuments } from '#kit/context/declared-tables.ts';
 import { issuedBefore09 } from '#kit/context/releases.ts';
 import { setTimeZone, timeZone } from '#kit/dates/instant.ts';
 import { issuedBytes } from '#people/documents/actions.ts';
+import { replacementWords } from '#people/documents/messages.ts';
 import { missingFiles } from '#people/documents/queries.ts';
 import { sqlOn } from './other-file.ts';
 import { runTask } from './scheduler.ts';
 import type { World } from './world.ts';
+
+/** Whether a document's text says, in either language, that the site does not have its original. */
+export function saysReplacement(text: string): boolean {
+  return languages.some((lang) =>
+    text.includes(replacementWords.missing[lang]('|').split('|')[0] ?? assert.fail()),
+  );
+}
+
+/** Runs the work as if the store had lost this file. Stories share the store, so the file stays in it. */
+export async function withLostFile<T>({ ctx }: World, hash: string, work: () => Promise<T>): Promise<T> {
+  const { get } = ctx.files;
+  Object.assign(ctx.files, {
+    get: async (asked: string) => (asked === hash ? null : get.call(ctx.files, asked)),
+  });
+  return work().finally(() => Object.assign(ctx.files, { get }));
+}
 
 /** Runs the task until nothing is missing: a run stops after a while. */
 export async function storeIssuedDocuments(world: World): Promise<void> {
@@ -61,7 +78,6 @@ export async function withOtherSurroundings(world: World, work: () => Promise<vo
     'delete from people.former_name',
     'delete from people.former_title',
     'delete from people.letterhead',
-    'delete from people.letterhead_start',
     'set session_replication_role = origin',
   ])
     await sqlOn(world, statement);

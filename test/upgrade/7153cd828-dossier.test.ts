@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { after, test } from 'node:test';
 import { filesFolder } from '../harness/files-folder.ts';
 import { signIn } from '../harness/territories.ts';
-import { type DossierReading, readDraft, readFiled } from './dossier-reading.ts';
+import { barParagraphs, type DossierReading, readDraft, readFiled } from './dossier-reading.ts';
 import { resubmit } from './resubmit.ts';
 import { fixture, readSnapshot } from './snapshot.ts';
 import { upgraded } from './upgraded.ts';
@@ -14,9 +14,13 @@ const world = await upgraded(readSnapshot(fixture('7153cd828-texts.json.br')), f
 const lead = await signIn(world, 'territory-lead@exemple.invalid');
 after(() => world.source.close());
 
-test('a version filed under 0.7 keeps its text, its hash and the bytes of its PDF and DOCX', async () => {
+test('a version filed under 0.7 keeps its text and its hash, and its replacement reads as it did', async () => {
   assert.equal(released.filed.html.length, 1);
-  assert.deepEqual(await readFiled(lead, released.version), released.filed);
+  const { html, hashes } = await readFiled(lead, released.version);
+  assert.deepEqual([html, hashes['content']], [released.filed.html, released.filed.hashes['content']]);
+  const paragraphs = await barParagraphs(lead, `${released.version}/dossier.docx`);
+  assert.ok(paragraphs.length > 0);
+  assert.deepEqual(paragraphs, released.draft.docx.slice(0, paragraphs.length));
 });
 
 test('a draft of 0.7 reads as it did, also once its answers are saved again', async () => {

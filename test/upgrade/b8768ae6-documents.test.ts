@@ -1,3 +1,3 @@
 import { testDocuments } from './documents/check.ts';
 
-testDocuments('b8768ae6');
+testDocuments('b8768ae6', ['b8768ae6-texts']);

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { strFromU8, unzipSync } from 'fflate';
 import { parse } from 'node-html-parser';
-import { sha256 } from '#kit/base/ids.ts';
 import type { Visitor } from '../harness/visitor.ts';
 
 export interface DossierReading {
@@ -31,17 +30,18 @@ export async function readFiled(lead: Visitor, version: string): Promise<Dossier
   const hashes: Record<string, string> = {
     content: JSON.parse((await lead.get(`${version}?format=json`)).body).sha256,
   };
-  for (const path of [version, `/en${version}`])
-    for (const file of [`${path}/dossier.pdf`, `${path}/dossier.docx`])
-      hashes[file] = sha256(await bytesOf(lead, file));
   return { html: await answersOn(lead, version), hashes };
 }
 
-export async function readDraft(lead: Visitor, candidature: string): Promise<DossierReading['draft']> {
-  const xml = unzipSync(await bytesOf(lead, `${candidature}/dossier.docx`))['word/document.xml'];
+export async function barParagraphs(lead: Visitor, docxPath: string): Promise<string[]> {
+  const xml = unzipSync(await bytesOf(lead, docxPath))['word/document.xml'];
   const paragraphs = parse(strFromU8(xml ?? new Uint8Array())).getElementsByTagName('w:p');
+  return paragraphs.map((one) => one.text).filter((text) => wordsOfBarText.test(text));
+}
+
+export async function readDraft(lead: Visitor, candidature: string): Promise<DossierReading['draft']> {
   return {
     html: await answersOn(lead, `${candidature}/depot`),
-    docx: paragraphs.map((one) => one.text).filter((text) => wordsOfBarText.test(text)),
+    docx: await barParagraphs(lead, `${candidature}/dossier.docx`),
   };
 }

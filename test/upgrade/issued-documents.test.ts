@@ -2,19 +2,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { verifyFiles } from '#journal/stored-files.queries.ts';
 import { issuedBefore09 } from '#kit/context/releases.ts';
-import { canCheck } from '../current-test.ts';
 import { filesFolder } from '../harness/files-folder.ts';
-import { withoutDejaVu } from '../harness/host-fonts.ts';
 import { issuedHashes, storeIssuedDocuments, withOtherSurroundings } from '../harness/issued-files.ts';
-import { checksums } from './documents/checksums.ts';
 import { fixture, readSnapshot } from './snapshot.ts';
 import { upgraded } from './upgraded.ts';
 
-/** These are stored by their own features. */
-const storedElsewhere = /\/(acte|extrait)\.pdf/;
-
 for (const release of ['7153cd828', 'dca61ab00'])
-  test(`${release}: the task stores the documents as that release gave them, and they no longer change`, async (t) => {
+  test(`${release}: the task stores a replacement of each document, and they no longer change`, async (t) => {
     const name = `${release}-example`;
     const snapshot = readSnapshot(fixture(`${name}.json.br`));
     const world = await upgraded(snapshot, filesFolder());
@@ -25,15 +19,7 @@ for (const release of ['7153cd828', 'dca61ab00'])
 
     await storeIssuedDocuments(world);
     const issued = await issuedHashes(world);
+    assert.ok(Object.keys(issued).length > 10);
     assert.deepEqual((await verifyFiles(world.ctx)).faults, []);
     await withOtherSurroundings(world, async () => assert.deepEqual(await issuedHashes(world), issued));
-
-    const given = Object.entries(checksums[name] ?? {}).filter(([address]) => !storedElsewhere.test(address));
-    assert.ok(given.length > 10);
-    const stored = new Set(Object.values(issued));
-    if (canCheck(withoutDejaVu))
-      assert.deepEqual(
-        given.filter(([, checksum]) => !stored.has(checksum)),
-        [],
-      );
   });

@@ -1,4 +1,3 @@
-// The notices from before release 0.9 are rendered with these texts, apart from the link's: see `issuedBefore09`.
 export const letterWords = {
   download: { fr: 'Convocation à imprimer (PDF)', en: 'Notice to print (PDF)' },
   title: { fr: 'Convocation', en: 'Meeting notice' },

@@ -25,9 +25,11 @@ export const sentConvocation: IssuedKind = {
     const convocation = await findConvocation(ctx, record);
     if (!convocation) return null;
     const head = await letterheadOf(ctx, convocation.organisationId, convocation.sentAt);
-    const isBefore09 = await issuedBefore09(ctx, convocation.sentAt);
-    const president = isBefore09 ? null : await conveningPresident(ctx, record);
-    const document = convocationLetter(convocation, lang, { isBefore09, signer: president?.name ?? '' });
+    // A notice from before release 0.9 named no signer.
+    const president = (await issuedBefore09(ctx, convocation.sentAt))
+      ? null
+      : await conveningPresident(ctx, record);
+    const document = convocationLetter(convocation, lang, president?.name ?? '');
     return { document, head, nameIds: president ? [president.id] : [] };
   },
 };
@@ -39,11 +41,7 @@ export const downloadConvocation: Screen = async (visit) => {
   return issuedDownload(visit.ctx, sentConvocation, asked, `convocation-${draft.slug}`);
 };
 
-function convocationLetter(
-  convocation: Convocation,
-  lang: Lang,
-  { isBefore09, signer }: { readonly isBefore09: boolean; readonly signer: string },
-): PdfDocument {
+function convocationLetter(convocation: Convocation, lang: Lang, signer: string): PdfDocument {
   const w = inLang(letterWords, lang);
   const { notice, urgencyReason } = convocation;
   const sent: FrozenContent = JSON.parse(convocation.agenda);
@@ -71,7 +69,7 @@ function convocationLetter(
     title: notice === 'first' ? w.title : w[notice],
     subtitle: sent.sitting[lang] || sent.sitting.fr,
     meta: [
-      ...(isBefore09 ? [] : [{ label: w.assembly, value: sent.assembly }]),
+      { label: w.assembly, value: sent.assembly },
       { label: w.when, value: formatInstant(convocation.plannedAt, lang) },
       {
         label: w.place,

@@ -1,5 +1,5 @@
-// Minutes that were signed before release 0.9 are rendered from their stored text. The text in the fixture and the checksums
-// below were made with the first layout of the minutes, and must never be updated.
+// Minutes that were signed before release 0.9 are rendered from their stored text. The text in the fixture was made with the
+// first layout of the minutes, and must never be updated.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

@@ -10,7 +10,8 @@ import { renderDocx } from '#kit/pdf/docx.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { page } from '#kit/ui/page.tsx';
-import { letterheadOf } from '#people/public.ts';
+import { replacementBytes } from '#people/documents/actions.ts';
+import { letterheadOf, renderSource } from '#people/public.ts';
 import { insideReader } from '../assemblies/closed-doors.rules.ts';
 import { convocationPermissions } from '../core/permissions.ts';
 import { findDeliberation } from '../deliberations/queries.ts';
@@ -116,11 +117,31 @@ export const downloadExtract: Screen = async (visit) => {
     return found(await pieceStream(visit.ctx, corrected));
   }
   const published = await readPublishedExtract(visit.ctx, deliberation.id, visit.lang);
-  if (published !== null && visit.url.searchParams.get('mentions') !== today)
-    return found(await pieceStream(visit.ctx, published));
-  const bytes = await drawToday(visit, deliberation);
-  return download(bytes, extractFilename(deliberation.slug, visit.lang), mediaTypes.pdf);
+  const name = extractFilename(deliberation.slug, visit.lang);
+  if (published === null || visit.url.searchParams.get('mentions') === today)
+    return download(await drawToday(visit, deliberation), name, mediaTypes.pdf);
+  const file = await pieceStream(visit.ctx, published);
+  return file ?? download(await replacementExtract(visit, deliberation), name, mediaTypes.pdf);
 };
+
+/** For a published file that is lost. Stops with "not found" unless its text is stored and has not been corrected since. */
+async function replacementExtract(visit: Visit, act: Deliberation): Promise<Uint8Array> {
+  const { ctx, lang } = visit;
+  const publicity = await findPublicity(ctx, act.id);
+  const issuedAt = found(publicity.publishedAt);
+  const content = found(act.corrections?.length ? null : await readIssuedContent(ctx.db, act));
+  const document = registerExtract(lang, act, publicity, null, content[lang]);
+  const head = await letterheadOf(ctx, act.assembly.organisationId, issuedAt);
+  const render = (note: string): Promise<Uint8Array> => renderSource(ctx, { document, head }, 'pdf', note);
+  return replacementBytes(ctx, {
+    kind: 'council.extract',
+    record: act.id,
+    lang,
+    format: 'pdf',
+    issuedAt,
+    render,
+  });
+}
 
 /** GET /conseil/deliberations/:slug/extrait.docx: the words of the page, to edit. */
 export const downloadExtractDocx: Screen = async (visit) => {

@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { sql } from 'kysely';
 import { sha256 } from '#kit/base/ids.ts';
+import { withLostFile } from '../../../test/harness/issued-files.ts';
 import { archiveFaults } from '../../../test/harness/pdf-archive-faults.ts';
+import { canReadPdf, pdfText } from '../../../test/harness/pdf-text.ts';
 import { proclaimedDeliberation } from '../../../test/harness/rehearsal-deliberation.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 import { findDeliberation } from '../deliberations/queries.ts';
@@ -70,6 +72,8 @@ story('what was published is what is served for ever, whatever is noted afterwar
   await secretariat.submit(form, 'Publier', author);
   const kept = await fileAt(world, `${address}/extrait.pdf`);
   const inEnglish = await fileAt(world, `/en${address}/extrait.pdf`);
+  const copy = await withLostFile(world, sha256(kept), () => secretariat.download(`${address}/extrait.pdf`));
+  if (canReadPdf()) assert.match(pdfText(copy), /remplace le document émis le 26 novembre 2026/);
 
   world.at('2026-11-26T11:00:00Z');
   const again = await secretariat.submit(late, 'Publier', { ...author, Qualité: 'maire' });

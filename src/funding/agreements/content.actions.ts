@@ -79,10 +79,8 @@ export interface AmendmentText {
   readonly reasons: string;
   readonly day: string;
   readonly parties?: Parties | null;
-  /** Its draft may have been given out for signature by release 0.8, and keeps that wording. */
+  /** Its draft may have been given out for signature by release 0.8, and keeps the terms that it printed. */
   readonly isBefore09?: boolean;
-  /** The same for release 0.9, which printed pasted cells as text. */
-  readonly isBefore010?: boolean;
   /** Worded in the document's language. */
   readonly changes: readonly { readonly label: string; readonly before: string; readonly after: string }[];
 }
@@ -488,16 +486,16 @@ export function agreementContent(award: Award, options: DocumentOptions): Docume
 /** `award` has the terms as amended. */
 export function amendmentContent(award: Award, amendment: AmendmentText, lang: Lang): DocumentContent {
   const [w, say] = [inLang(documentWords, lang), clausesIn(lang)];
-  const { number, act, reasons, day, changes, isBefore09 = false, isBefore010 = false } = amendment;
+  const { number, act, reasons, day, changes, isBefore09 = false } = amendment;
   const title = worded(documentNames.amendment, { text: `${number}` }, lang);
   const rows = changes.map(({ label, before, after }) =>
-    [label, before, after].map((cell) => (isBefore010 ? cell : withCellsMarked(cell))),
+    [label, before, after].map((cell) => withCellsMarked(cell)),
   );
   const articles: (Section | Absent)[] = [
     [
       w.purpose,
       say('amends', { text: award.decision.act, day: award.decision.day }),
-      say('amendmentReasons', { text: isBefore010 ? reasons : setApart(reasons) }),
+      say('amendmentReasons', { text: setApart(reasons) }),
     ],
     rows.length > 0 && [
       w.changes,
@@ -518,7 +516,7 @@ export function amendmentContent(award: Award, amendment: AmendmentText, lang: L
   const body = {
     ...frame(award, lang, title),
     meta: references(approved, lang),
-    blocks: isBefore010 ? blocks : withPastedTables(blocks, lang),
+    blocks: withPastedTables(blocks, lang),
   };
   return betweenParties(
     body,

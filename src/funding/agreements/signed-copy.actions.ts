@@ -4,7 +4,7 @@ import type { ActionContext } from '#kit/context/action-context.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
-import { issuedChecksum } from '#people/documents/actions.ts';
+import { issuedChecksums } from '#people/documents/actions.ts';
 import type { News } from '../applications/notify.actions.ts';
 import {
   type StepAction,
@@ -27,7 +27,7 @@ type UnsignedPdfs = (hand: ActionContext, application: Application) => AsyncIter
 
 export async function* issuedPdfs({ ctx }: ActionContext, application: Application): AsyncGenerator<string> {
   for (const { id } of await documentsOf(ctx, application.id))
-    yield issuedChecksum(ctx, awardDocument, { record: id, format: 'pdf' });
+    yield* await issuedChecksums(ctx, awardDocument, { record: id, format: 'pdf' });
 }
 
 /** No legible picture of a page is smaller. */

@@ -2,7 +2,7 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { issuedBefore09, ranReleaseAt } from '#kit/context/releases.ts';
+import { issuedBefore09 } from '#kit/context/releases.ts';
 import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { type AmendmentText, amendmentContent } from '../agreements/content.actions.ts';
 import { withOwnDetails } from '../agreements/parties.queries.ts';
@@ -24,12 +24,11 @@ export async function documentParts(
 ): Promise<[Award, AmendmentText]> {
   const rows = [...changesOf(draft, lang), ...repaymentChanges(draft, award.instrument, lang)];
   const isBefore09 = await issuedBefore09(ctx, new Date(draft.at));
-  const isBefore010 = await ranReleaseAt(ctx, 'c2007be21', new Date(draft.at));
   const changes = rows.map(([label, before, after]) => ({ label, before, after }));
   const number = approvedAmendments(award).length + 1;
   return [
     { ...(await withOwnDetails(ctx, award)), ...draft.holder, proposal: draft.terms },
-    { number, act, day, reasons: draft.reasons, parties: draft.parties, changes, isBefore09, isBefore010 },
+    { number, act, day, reasons: draft.reasons, parties: draft.parties, changes, isBefore09 },
   ];
 }
 

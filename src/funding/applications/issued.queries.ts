@@ -11,7 +11,7 @@ export function managerLetterhead(ctx: Ctx, { call }: Application, at: Date): Pr
   return letterheadOf(ctx, managerOn(call.envelope, civilDay(at))?.organisationId ?? null, at);
 }
 
-/** A draft is not stored. One that an earlier release gave out for signature keeps its bytes. */
+/** A draft is not stored. */
 export async function renderDraft(
   ctx: Ctx,
   application: Application,

@@ -2,7 +2,6 @@ import { inLang, type Lang, untranslated } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { IssuedKind } from '#kit/context/data-declaration.ts';
 import type { DocumentSource } from '#kit/context/issued-shape.ts';
-import { ranReleaseAt } from '#kit/context/releases.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
@@ -30,10 +29,6 @@ export const callRules: IssuedKind = {
 async function rulesSource(ctx: Ctx, call: Call, lang: Lang): Promise<DocumentSource> {
   const w = inLang(rulesDocumentWords, lang);
   const { envelope, publishedAt } = call;
-  const preparation = preparationOf(call, lang, texts);
-  // That release printed this line for a call without a checklist too.
-  if (call.rules.checklist.length === 0 && (await ranReleaseAt(ctx, '27228120', publishedAt)))
-    preparation.splice(1, 0, texts.terms.prepareChecks[lang]);
   const document: PdfDocument = {
     standard: 'ua-1',
     lang,
@@ -51,7 +46,7 @@ async function rulesSource(ctx: Ctx, call: Call, lang: Lang): Promise<DocumentSo
     blocks: [
       ...rulesBlocks(call, lang),
       { kind: 'heading', level: 2, text: w.prepare },
-      { kind: 'list', items: preparation },
+      { kind: 'list', items: preparationOf(call, lang, texts) },
     ],
     footer: call.title[lang],
   };

@@ -1,5 +1,3 @@
-// The calls published before release 0.9 are rendered with these texts: see `issuedBefore09`.
-
 export const rulesDocumentWords = {
   rulesFile: { fr: 'Règlement', en: 'Rules document' },
   opensOn: { fr: 'Ouverture', en: 'Opens' },

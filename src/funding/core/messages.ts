@@ -8,7 +8,6 @@ export const fundingWords = {
     en: 'Test: these accounts, their beneficiaries and their amounts are fictitious.',
   },
   rehearsalMark: { fr: 'Essai : comptes fictifs', en: 'Test: fictitious accounts' },
-  /** Issued documents print this, so it must not change. */
   rehearsalInDocument: {
     fr: 'Répétition : ces comptes, leurs bénéficiaires et leurs montants sont fictifs.',
     en: 'Practice run: these accounts, their beneficiaries and their amounts are fictitious.',

@@ -1,4 +1,3 @@
-// The receipts from before release 0.9 are rendered with these texts: see `issuedBefore09`.
 export const receiptWords = {
   receipt: { fr: 'Récépissé de dépôt', en: 'Submission receipt' },
   receiptNote: {

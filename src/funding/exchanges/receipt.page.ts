@@ -58,6 +58,7 @@ async function receiptDocument(ctx: Ctx, application: Application, lang: Lang): 
   );
   const blocks: PdfBlock[] = [{ kind: 'paragraph', text: w.receiptNote }];
   if (call.envelope.standing === 'rehearsal') blocks.push({ kind: 'note', text: w.rehearsal });
+  // A replacement attests no more than its original did.
   if (!(await issuedBefore09(ctx, filedAt))) blocks.push(...requestBlocks(call, filed, lang));
   if (rows.length > 0)
     blocks.push({

@@ -1,6 +1,5 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import type { IssuedKind } from '#kit/context/data-declaration.ts';
-import { ranReleaseAt } from '#kit/context/releases.ts';
 import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { agreementLang } from '../agreements/queries.ts';
 import { managerLetterhead } from '../applications/issued.queries.ts';
@@ -69,10 +68,7 @@ export const recoveryLetter: IssuedKind = {
     const letter = application && recoveryLetters(application).find((one) => one.record === record);
     if (!application || !letter) return null;
     const typed = letter.write(await agreementLang(ctx, application.id));
-    // A letter is written again when it is withdrawn, and release 0.9 printed pasted cells as text.
-    const document = (await ranReleaseAt(ctx, 'c2007be21', typed.at))
-      ? typed
-      : { ...typed, blocks: withPastedTables(typed.blocks, typed.lang) };
+    const document = { ...typed, blocks: withPastedTables(typed.blocks, typed.lang) };
     return { document, head: await managerLetterhead(ctx, application, document.at) };
   },
 };

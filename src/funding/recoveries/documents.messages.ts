@@ -1,4 +1,4 @@
-// The text of a recovery's notice and decision. Those from before release 0.9 must keep their wording: see `issuedBefore09`.
+// The text of a recovery's notice and decision.
 
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';

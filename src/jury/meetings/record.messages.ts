@@ -1,4 +1,3 @@
-// The records from before release 0.9 are rendered with these texts: see `issuedBefore09`.
 export const recordWords = {
   title: { fr: 'Relevé de la réunion du jury', en: 'Record of the jury’s meeting' },
   heldOn: { fr: 'Date de la réunion', en: 'Meeting date' },

@@ -36,7 +36,7 @@ export interface IssuedShape<Ctx> {
   readonly hasOwnLanguage?: true;
   /** It may hold many pictures, so only one is rendered at a time. */
   readonly isLarge?: true;
-  /** Release 0.8 had no such document. For a record of its time, only a download stores the file, so an upgrade takes no more disk. */
+  /** Release 0.8 had no such document. For a record of its time, the file is no replacement, and only a download stores it. */
   readonly isNewIn09?: true;
   /** Required with `nameIds`: SQL that selects those ids, as long as their names are not erased. */
   readonly stillNamed?: string;

@@ -1,4 +1,4 @@
-// Which release was running when something was written, for the documents that earlier releases issued without storing them.
+// Which release was running when something was written, for the records that earlier releases left.
 import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from './ctx.ts';
 
@@ -22,10 +22,7 @@ export async function ranReleaseAt(
   return (await sql`select where ${upgradedFrom(release)} > ${at}`.execute(db)).rows.length > 0;
 }
 
-/**
- * Whether a document of that date was issued before release 0.9, which began to store them. It must then keep the wording and the
- * layout of 0.8. Later documents are stored when they are issued.
- */
+/** Whether a document of that date was issued before release 0.9, which began to store them. */
 export function issuedBefore09(ctx: Pick<Ctx, 'db'>, at: Date): Promise<boolean> {
   return ranReleaseAt(ctx, 'dca61ab00', at);
 }

@@ -1,4 +1,4 @@
-// A PDF for buyers or the press. It may use the host's fonts, so nothing that must keep its bytes is drawn here.
+// A PDF for buyers or the press. It may use the host's fonts, so no issued document is drawn here.
 import { sha256 } from '../base/ids.ts';
 import { createCache } from '../cache/cache.ts';
 import type { DesignedDocument } from './designed-document.ts';

@@ -38,7 +38,7 @@ export interface DepositContent {
   readonly territory?: readonly string[];
   /** The project in a few sentences. An empty English text stands for the French one. Absent before release 0.9, and where there is none. */
   readonly summary?: Said;
-  /** The data of its first page, which may be empty. Absent before release 0.11, whose versions keep their layout. */
+  /** The data of its first page, which may be empty. Absent before release 0.11. */
   readonly overview?: readonly AnswerBlock[];
   /** By key of the call, in its order. Persons are not named: the journal knows who wrote. */
   readonly answers: readonly {

@@ -1,7 +1,6 @@
 /**
- * The version of the text of new dossiers, receipts and opinions. A stored one keeps the version it was issued under, so that
- * its file keeps its bytes. Version 2 prints the pledges of letters of support, and has plainer words.
- * Version 3 gives a dossier its territory's look, and its answers' tables and pictures. It is the last: issued files are now stored.
+ * Stored with each version of a dossier, whose replacement prints the amounts that its original did. Version 2 prints the pledges
+ * of letters of support, and version 3 the known part of a total. It is the last: issued files are now stored.
  */
 export const documentVersion = 3;
 

@@ -1,12 +1,14 @@
 // Serves an issued document from its stored file, which is made on first need: see docs/reference/issued-documents.md.
 import { buffer } from 'node:stream/consumers';
 import { sql } from 'kysely';
+import type { Lang } from '#kit/base/i18n.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import { assert } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { IssuedKind } from '#kit/context/data-declaration.ts';
 import { declaredDocuments } from '#kit/context/declared-tables.ts';
 import type { DocumentSource, IssuedFormat } from '#kit/context/issued-shape.ts';
+import { issuedBefore09 } from '#kit/context/releases.ts';
 import { siteMay } from '#kit/context/site-mode.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { isStored } from '#kit/files/file-store.ts';
@@ -16,10 +18,10 @@ import { found } from '#kit/http/stop.ts';
 import { oneLargeDocumentAtATime } from '#kit/pdf/large-documents.ts';
 import { discardErasedDocuments } from './erasure.actions.ts';
 import { replacementWords } from './messages.ts';
-import { currentKey, type FileRow, findFile, lastDiscard } from './queries.ts';
+import { currentKey, type FileRow, findFile, findIssue, lastDiscard, type StoredKind } from './queries.ts';
 import { renderSource } from './render.queries.ts';
 import { writeUnjournalled } from './rows.actions.ts';
-import type { AskedFile, FileKey, IssuedFile } from './rules.ts';
+import { type AskedFile, type FileKey, type IssuedFile, replacementKey } from './rules.ts';
 
 const types: Readonly<Record<IssuedFormat, string>> = {
   pdf: mediaTypes.pdf,
@@ -51,15 +53,51 @@ export async function issuedDownload(
 }
 
 export async function issuedBytes(ctx: Ctx, kind: IssuedKind, asked: AskedFile): Promise<Uint8Array> {
-  const content = found(await (await issuedFile(ctx, kind, asked)).content());
+  return bytesOf(await issuedFile(ctx, kind, asked));
+}
+
+async function bytesOf(file: IssuedFile): Promise<Uint8Array> {
+  const content = found(await file.content());
   return content instanceof Uint8Array ? content : buffer(content);
 }
 
-/** The hash of the file that a download would give. It stores nothing, and may be called in a transaction. */
-export async function issuedChecksum(ctx: Ctx, kind: IssuedKind, asked: AskedFile): Promise<string> {
+/** The hashes of the files that downloads have given or would give. It stores nothing, and may be called in a transaction. */
+export async function issuedChecksums(ctx: Ctx, kind: IssuedKind, asked: AskedFile): Promise<string[]> {
   const key = await keyOf(ctx, kind, asked);
   const row = await findFile(ctx, kind, key);
-  return row?.sha256 ?? sha256(found(await render(ctx, kind, key)).bytes);
+  if (!row) return [sha256(found(await render(ctx, kind, key)).bytes)];
+  const replacement = await findFile(ctx, kind, replacementKey(key));
+  return replacement ? [row.sha256, replacement.sha256] : [row.sha256];
+}
+
+/** A document that its own feature stores, and whose file was never stored or is lost. */
+export interface MissingOriginal extends Pick<FileKey, 'record' | 'format'> {
+  /** Stored, like the name of a declared kind. */
+  readonly kind: string;
+  readonly lang: Lang;
+  readonly issuedAt: Date;
+  /** Renders the document from its stored content, with this note before its text. */
+  render(note: string): Promise<Uint8Array>;
+}
+
+/** The stored replacement of such a document. The caller has checked the reader's right, and is outside any transaction. */
+export async function replacementBytes(ctx: Ctx, original: MissingOriginal): Promise<Uint8Array> {
+  const { record, lang, format } = original;
+  const storing = await storeReplacement(
+    ctx,
+    { name: original.kind },
+    { record, variant: '', lang, format },
+    async () => ({
+      bytes: await original.render(missingNote(original.issuedAt, lang)),
+      nameIds: [],
+      isIncomplete: false,
+    }),
+  );
+  return bytesOf(found(storing).file);
+}
+
+function missingNote(issuedAt: Date, lang: Lang): string {
+  return replacementWords.missing[lang](formatDay(issuedAt, lang));
 }
 
 async function keyOf(ctx: Ctx, kind: IssuedKind, asked: AskedFile): Promise<FileKey> {
@@ -87,11 +125,24 @@ async function storeUnlessStored(ctx: Ctx, kind: IssuedKind, key: FileKey): Prom
   else if (before) return withBytes(ctx, kind, key, before);
   const made = await render(ctx, kind, key);
   if (!made) return null;
+  // The record was corrected meanwhile, so these bytes may be another variant's.
+  if (!(await currentKey(ctx, kind, { ...key, lang: key.lang || 'fr' })))
+    return { file: fromBytes(made.bytes) };
+  return storeRendered(ctx, kind, key, made, () => render(ctx, kind, key));
+}
+
+type Render = () => Promise<Rendered | null>;
+
+async function storeRendered(
+  ctx: Ctx,
+  kind: StoredKind,
+  key: FileKey,
+  made: Rendered,
+  renderAgain: Render,
+): Promise<Storing | null> {
   const unstored = fromBytes(made.bytes);
   if (made.isIncomplete)
     return { file: unstored, failure: new Error('a picture or the signing key is missing') };
-  // The record was corrected meanwhile, so these bytes may be another variant's.
-  if (!(await currentKey(ctx, kind, { ...key, lang: key.lang || 'fr' }))) return { file: unstored };
   try {
     await ctx.files.put(unstored.sha256, made.bytes, types[key.format]);
     await writeUnjournalled(
@@ -110,14 +161,15 @@ async function storeUnlessStored(ctx: Ctx, kind: IssuedKind, key: FileKey): Prom
     await ctx.files.remove(unstored.sha256);
   if (row && !row.printsErasedName) return { file: fromStore(ctx, row) };
   await discardErasedDocuments(ctx);
-  const replacement = await render(ctx, kind, key);
+  const replacement = await renderAgain();
   return replacement && { file: fromBytes(replacement.bytes) };
 }
 
-/** A lost file is put back if rendering gives the same bytes. Otherwise the row keeps its hash, since the file may be found again. */
+/** A lost file is put back if rendering gives the same bytes, and replaced otherwise. */
 async function withBytes(ctx: Ctx, kind: IssuedKind, key: FileKey, row: FileRow): Promise<Storing | null> {
   if (await isStored(ctx.files, row.sha256)) return { file: fromStore(ctx, row) };
-  const again = await render(ctx, kind, key);
+  const isReplaced = (await findFile(ctx, kind, replacementKey(key))) !== null;
+  const again = isReplaced ? null : await render(ctx, kind, key);
   if (again && sha256(again.bytes) === row.sha256) {
     const file = fromBytes(again.bytes);
     return ctx.files.put(row.sha256, again.bytes, types[key.format]).then(
@@ -125,8 +177,26 @@ async function withBytes(ctx: Ctx, kind: IssuedKind, key: FileKey, row: FileRow)
       (failure: unknown) => ({ file, failure }),
     );
   }
-  const copy = await render(ctx, kind, key, { isLost: true });
-  return copy && { file: fromBytes(copy.bytes), failure: new Error('the stored file is lost') };
+  return storeReplacement(ctx, kind, key, () => render(ctx, kind, key, { isLost: true }));
+}
+
+async function storeReplacement(
+  ctx: Ctx,
+  kind: StoredKind,
+  original: FileKey,
+  renderCopy: Render,
+): Promise<Storing | null> {
+  const key = replacementKey(original);
+  const row = await findFile(ctx, kind, key);
+  if (row && (await isStored(ctx.files, row.sha256))) return { file: fromStore(ctx, row) };
+  // A replacement that is lost too is made again.
+  if (row)
+    await writeUnjournalled(
+      ctx,
+      sql`delete from people.issued_document where sha256 = ${row.sha256} and variant = ${key.variant}`,
+    );
+  const made = await renderCopy();
+  return made && storeRendered(ctx, kind, key, made, renderCopy);
 }
 
 interface Rendered extends Required<Pick<DocumentSource, 'nameIds' | 'isIncomplete'>> {
@@ -150,10 +220,18 @@ async function render(
     nameIds.length === 0 || kind.stillNamed !== undefined,
     `the document ${kind.name} has \`stillNamed\``,
   );
+  const { lang } = document;
+  const issue = await findIssue(ctx, kind, key);
+  const issuedAt = issue?.at && issue.at > document.at ? issue.at : document.at;
+  const wasNeverStored =
+    !kind.isNewIn09 && !issue?.followsStoredFile && (await issuedBefore09(ctx, issuedAt));
   const discardedAt = source.erasedAt ?? (await lastDiscard(ctx, kind, key));
-  const erased = discardedAt && replacementWords.erased[document.lang](formatDay(discardedAt, document.lang));
-  const note = isLost ? replacementWords.lost[document.lang] : (erased ?? undefined);
-  return { bytes: await renderSource(ctx, source, key.format, note), nameIds, isIncomplete };
+  const notes = [
+    ...(isLost || wasNeverStored ? [missingNote(issuedAt, lang)] : []),
+    ...(discardedAt ? [replacementWords.erased[lang](formatDay(discardedAt, lang))] : []),
+  ];
+  const bytes = await renderSource(ctx, source, key.format, notes.join('\n\n') || undefined);
+  return { bytes, nameIds, isIncomplete };
 }
 
 /** A smaller file is read whole, so that its answer has a length. */

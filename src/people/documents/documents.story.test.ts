@@ -16,6 +16,7 @@ import { outsideVoteWords } from '#label/candidature/team/outside-vote.messages.
 import { externalWords } from '#label/elsewhere/external/messages.ts';
 import { eraseAddress } from '../../../test/harness/community-steps.ts';
 import { fileRehearsal, rehearsalFile } from '../../../test/harness/filed-candidature.ts';
+import { saysReplacement } from '../../../test/harness/issued-files.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { canReadPdf, pdfText } from '../../../test/harness/pdf-text.ts';
 import { runTask } from '../../../test/harness/scheduler.ts';
@@ -137,10 +138,26 @@ onPeople(
     assert.deepEqual(await bytesAt(lead, path), first);
     assert.deepEqual((await verifyFiles(world.ctx)).faults, []);
 
-    await sqlOn(world, `update ${table} set sha256 = $1`, [sha256('made by an earlier layout')]);
+    const original = Buffer.from(`made by an earlier layout ${crypto.randomUUID()}`);
+    await sqlOn(world, `update ${table} set sha256 = $1`, [sha256(original)]);
     const copy = await bytesAt(lead, path);
     assert.equal((await verifyFiles(world.ctx)).faultCount, 1, 'the original may still be found');
-    if (canReadPdf()) assert.ok(pdfText(copy).includes(replacementWords.lost.fr.slice(0, 60)));
+    assert.equal(await isStored(world.ctx.files, sha256(copy)), true);
+    await world.ctx.files.remove(sha256(copy));
+    assert.deepEqual(await bytesAt(lead, path), copy, 'a lost replacement is made again');
+
+    await world.ctx.files.put(sha256(original), original, 'application/pdf');
+    assert.deepEqual(await bytesAt(lead, path), original);
+    assert.deepEqual((await verifyFiles(world.ctx)).faults, []);
+
+    await sqlOn(world, 'update label.letter_signatory set name = null');
+    await runTask(world, 'documents');
+    assert.equal(await isStored(world.ctx.files, sha256(copy)), false, 'an erasure reaches the replacement');
+    if (!canReadPdf()) return;
+    assert.deepEqual(
+      [first, copy].map((pdf) => saysReplacement(pdfText(pdf))),
+      [false, true],
+    );
   },
 );
 
@@ -258,15 +275,22 @@ onPeople(
       unzipSync(await bytesAt(lead, `/en${version}/dossier.docx`))['word/document.xml'],
     );
     assert.ok(text.includes(replacementWords.erased.en('23 November 2026')) && !text.includes(signer.name));
+  },
+);
 
-    // As if release 0.8 had erased the name: its file did not say so.
-    await sqlOn(world, `delete from ${table}`);
-    await sqlOn(world, `update totem.migration set applied_at = '2026-12-01' where name >= '1936'`);
-    const earlier = Buffer.from(
-      unzipSync(await bytesAt(lead, `/en${version}/dossier.docx`))['word/document.xml'],
-    );
-    assert.ok(
-      !earlier.includes(replacementWords.erased.en('23 November 2026')) && !earlier.includes(signer.name),
-    );
+onPeople(
+  'a version filed before release 0.9 gets a replacement, and its later correction is an original',
+  async (world) => {
+    const { lead, dossier, version } = await fileDossier(world);
+    await sqlOn(world, `update totem.migration set applied_at = '2026-11-24' where name >= '1936'`);
+    const textAt = async (path: string) =>
+      Buffer.from(unzipSync(await bytesAt(lead, path))['word/document.xml']).toString();
+    assert.ok((await textAt(`/en${version}/dossier.docx`)).includes('issued on 23 November 2026'));
+    assert.ok(saysReplacement(await textAt(`${version}/dossier.docx`)));
+    assert.equal((await storedRows(world, table)).length, 2);
+
+    const filing = (await lead.get(`${dossier}/externe/depot`)).form(externalWords.save);
+    (await lead.send(filing, { reference: 'REF-2026-41' })).withStatus(200);
+    assert.ok(!saysReplacement(await textAt(`${version}/dossier.docx`)));
   },
 );

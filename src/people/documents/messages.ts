@@ -6,8 +6,10 @@ export const replacementWords = {
     en: (day: string) =>
       `This file replaces the one originally issued, which was withdrawn on ${day} because it named a person whose data has been erased.`,
   },
-  lost: {
-    fr: 'Ce fichier remplace celui qui a été émis à l’origine, qui est introuvable. Il a été reconstitué à partir des données enregistrées.',
-    en: 'This file replaces the one originally issued, which cannot be found. It was made again from the stored records.',
+  missing: {
+    fr: (day: string) =>
+      `Ce fichier remplace le document émis le ${day}, dont le site n’a pas le fichier original. Il a été reconstitué à partir des données enregistrées : sa présentation peut différer, et l’empreinte du fichier original ne vaut pas pour lui.`,
+    en: (day: string) =>
+      `This file replaces the document issued on ${day}, whose original file the site does not have. It was made again from the stored records: its layout may differ, and the original file’s checksum does not apply to it.`,
   },
 } as const;

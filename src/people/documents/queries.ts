@@ -3,16 +3,17 @@ import { languages } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { IssuedKind } from '#kit/context/data-declaration.ts';
 import { issuedBefore09 } from '#kit/context/releases.ts';
-import type { AskedFile, FileKey } from './rules.ts';
+import { type AskedFile, type FileKey, replacementSuffix } from './rules.ts';
 
 type Db = Pick<Ctx, 'db'>;
+export type StoredKind = Pick<IssuedKind, 'name' | 'stillNamed'>;
 
 function issuedRows({ issued }: IssuedKind): RawBuilder<unknown> {
   return sql`(${sql.raw(issued)}) as issued (record, variant, at)`;
 }
 
 /** SQL condition on the row `file`: it prints a name that has been erased since. */
-export function printsErasedName({ stillNamed }: IssuedKind): RawBuilder<boolean> {
+export function printsErasedName({ stillNamed }: StoredKind): RawBuilder<boolean> {
   if (!stillNamed) return sql`false`;
   return sql`exists (select from unnest(file.name_ids) as name_id
     where not exists (select from (${sql.raw(stillNamed)}) as named (id) where named.id = name_id))`;
@@ -35,7 +36,7 @@ export interface FileRow {
   readonly printsErasedName: boolean;
 }
 
-export async function findFile({ db }: Db, kind: IssuedKind, key: FileKey): Promise<FileRow | null> {
+export async function findFile({ db }: Db, kind: StoredKind, key: FileKey): Promise<FileRow | null> {
   const { rows } = await sql<FileRow>`
     select sha256, bytes as size, ${printsErasedName(kind)} as "printsErasedName" from people.issued_document as file
     where kind = ${kind.name} and record = ${key.record} and variant = ${key.variant} and lang = ${key.lang}
@@ -49,6 +50,22 @@ export async function lastDiscard({ db }: Db, kind: IssuedKind, key: FileKey): P
     where kind = ${kind.name} and record = ${key.record} and variant = ${key.variant}
       and discarded_at is not null`.execute(db);
   return rows[0]?.at ?? null;
+}
+
+export interface Issue {
+  readonly at: Date | null;
+  /** The record changed after one of its files was stored. */
+  readonly followsStoredFile: boolean;
+}
+
+export async function findIssue({ db }: Db, kind: IssuedKind, key: FileKey): Promise<Issue | undefined> {
+  const { rows } =
+    await sql<Issue>`with own as (select * from ${issuedRows(kind)} where record = ${key.record})
+    select at, exists (select from people.issued_document as file
+      where kind = ${kind.name} and file.record = ${key.record}
+        and replace(file.variant, ${replacementSuffix}, '') not in (select variant from own)) as "followsStoredFile"
+    from own where variant = ${key.variant}`.execute(db);
+  return rows[0];
 }
 
 export type MissingFile = FileKey & { readonly at: Date | null };

@@ -7,7 +7,7 @@ import { renderDocx } from '#kit/pdf/docx.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import { renderRtf } from '#kit/pdf/rtf.ts';
 
-/** Renders an issued document, in the layout of its day. `note` comes before its text. */
+/** Renders an issued document. `note` comes before its text. */
 export async function renderSource(
   ctx: Pick<Ctx, 'db'>,
   source: DocumentSource,
@@ -15,14 +15,15 @@ export async function renderSource(
   note?: string,
 ): Promise<Uint8Array> {
   const given = note === undefined ? source.document : withNote(source.document, note);
-  const document = (await issuedBefore09(ctx, given.at)) ? asBefore09(given) : given;
+  const document = (await issuedBefore09(ctx, given.at)) ? withEarlierReading(given) : given;
   if (format === 'pdf') return renderPdf(document, source.head);
   if (format === 'docx') return renderDocx(document, source.head);
   assert(!isDesigned(document), 'a dossier has no RTF file');
   return Buffer.from(renderRtf(document, source.head));
 }
 
-function asBefore09(document: DocumentSource['document']): DocumentSource['document'] {
+/** Its typed lists are read as they were when it was issued, so that an item keeps its number. */
+function withEarlierReading(document: DocumentSource['document']): DocumentSource['document'] {
   const cut = <Block extends DocumentPart>(block: Block): Block =>
     block.kind === 'markdown' || block.kind === 'writtenText'
       ? { ...block, reading: { ...block.reading, cutsDeepLists: true, renumbersLists: true } }

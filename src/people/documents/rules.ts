@@ -10,6 +10,13 @@ export interface FileKey {
   readonly format: IssuedFormat;
 }
 
+/** Ends the variant of a file that replaces a lost one. The original keeps its row, since it may be found again. */
+export const replacementSuffix = '#replacement';
+
+export function replacementKey(key: FileKey): FileKey {
+  return { ...key, variant: key.variant + replacementSuffix };
+}
+
 export interface AskedFile {
   readonly record: string;
   /** Only where a record has several at once. */

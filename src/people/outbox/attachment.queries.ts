@@ -4,7 +4,7 @@ import { renderSource } from '../documents/render.queries.ts';
 import { letterheadOf } from '../letterhead/queries.ts';
 import { type MailAttachment, storedAttachmentBytesMax } from './attachment.rules.ts';
 
-/** A PDF is under the letterhead of its date, so it has the same bytes as the download of that document. */
+/** A PDF is under the letterhead of its date, like the download of that document. */
 export async function attachmentBytes(
   ctx: Pick<Ctx, 'db' | 'files'>,
   attachment: MailAttachment,

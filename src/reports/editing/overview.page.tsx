@@ -14,7 +14,8 @@ import { draftTitle, reportWords } from '../core/messages.ts';
 import { reportPermissions } from '../core/permissions.ts';
 import { readEditions } from '../core/queries.ts';
 import { type Edition, publicPath, teamPath } from '../core/rules.ts';
-import { fileName, renderReport } from '../reading/document.component.ts';
+import { fileName } from '../reading/document.component.ts';
+import { unstoredEdition } from '../reading/issued.component.ts';
 import { editionText } from '../reading/wording.component.ts';
 import { teamReports } from './access.page.ts';
 import { deleteDraft, withdrawReport } from './actions.ts';
@@ -144,7 +145,8 @@ export async function* reportFiles(visit: Visit): AsyncGenerator<ZipEntry> {
       const stored = edition.pdf[lang];
       yield {
         path: ['rapports', fileName(edition, 'pdf', lang)],
-        content: await (stored ? ctx.files.get(stored) : renderReport(visit, edition, 'pdf', lang)),
+        content:
+          (stored && (await ctx.files.get(stored))) || (await unstoredEdition(visit, edition, 'pdf', lang)),
       };
     }
 }

@@ -233,6 +233,7 @@ export async function renderReport(
   printed: Printed,
   format: Format,
   lang: Lang,
+  note?: string,
 ): Promise<Uint8Array> {
   const { content } = printed;
   const hashes = [
@@ -241,7 +242,8 @@ export async function renderReport(
   ];
   const images = await blockFiles([], ctx.files, hashes);
   const document = reportDocument(printed, { year: content.year, lang, site, images }, ctx.now());
-  return (format === 'pdf' ? renderPdf : renderDocx)(document, await coverHead(ctx, printed));
+  const blocks = note ? [{ kind: 'note', text: note } as const, ...document.blocks] : document.blocks;
+  return (format === 'pdf' ? renderPdf : renderDocx)({ ...document, blocks }, await coverHead(ctx, printed));
 }
 
 export function fileName({ content, number, publishedAt }: Printed, format: Format, lang: Lang): string {

@@ -27,7 +27,8 @@ import {
   publicPath,
 } from '../core/rules.ts';
 import { Cover, Headlines, ReportBody } from './body.component.tsx';
-import { fileName, renderReport } from './document.component.ts';
+import { fileName } from './document.component.ts';
+import { unstoredEdition } from './issued.component.ts';
 import { readingWords } from './messages.ts';
 import { editionText } from './wording.component.ts';
 
@@ -166,7 +167,7 @@ export const showReportPhoto: Screen = async (visit) => {
   return imageResponse(visit, hash, 'private, no-store', 'jpeg');
 };
 
-/** The file stored at publication, if the edition has one. */
+/** The file stored at publication, or else its replacement. */
 export function downloadReport(format: Format): Screen {
   return async (visit) => {
     const { ctx, lang } = visit;
@@ -174,9 +175,10 @@ export function downloadReport(format: Format): Screen {
     if (edition.withdrawal) throw new Stop('NOT_FOUND');
     const name = fileName(edition, format, lang);
     const stored = edition[format][lang];
-    if (stored) return download(found(await ctx.files.get(stored)), name, mediaTypes[format]);
+    const file = stored && (await ctx.files.get(stored));
+    if (file) return download(file, name, mediaTypes[format]);
     return queued(async () =>
-      download(await renderReport(visit, edition, format, lang), name, mediaTypes[format]),
+      download(await unstoredEdition(visit, edition, format, lang), name, mediaTypes[format]),
     )(visit);
   };
 }

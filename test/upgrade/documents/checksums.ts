@@ -14,10 +14,14 @@ export const checksums: Record<string, Record<string, string>> = JSON.parse(
   readFileSync(checksumsFile, 'utf8'),
 );
 
+export function responseAt(instance: Instance, address: string): Promise<Response> {
+  const [who = '', path = ''] = address.split(' ');
+  return instance.get({ who: who === 'public' ? '' : who, path });
+}
+
 /** The checksum, or the status of an answer that is not 200. */
 export async function checksumAt(instance: Instance, address: string): Promise<string> {
-  const [who = '', path = ''] = address.split(' ');
-  const response = await instance.get({ who: who === 'public' ? '' : who, path });
+  const response = await responseAt(instance, address);
   return response.ok ? sha256(Buffer.from(await response.arrayBuffer())) : String(response.status);
 }
 

@@ -41,7 +41,6 @@ export const callWords = {
   binds: { fr: 'S’applique à', en: 'Applies to' },
   hoursAMonth: { fr: '\u00a0h par mois', en: ' hours a month' },
   everyLabelType: { fr: 'tous les types de label', en: 'all label types' },
-  // In published calls' PDFs, which must keep their bytes.
   everyVariant: { fr: 'toutes les variantes', en: 'all variants' },
   atLeast: { fr: (value: string) => `au moins ${value}`, en: (value: string) => `at least ${value}` },
   atMost: { fr: (value: string) => `au plus ${value}`, en: (value: string) => `at most ${value}` },

@@ -237,7 +237,7 @@ function commitmentBlocks(
   if (commitments.length === 0) return [];
   const w = inLang(downloadWords, lang);
   const cash = commitments.filter((one) => one.kind === 'cash');
-  // Earlier versions keep their bytes.
+  // Earlier versions printed no such amount.
   const showsKnownPart = !deposit || (deposit.documentVersion ?? 1) >= 3;
   const items = [...Map.groupBy(cash, (one) => one.owner)].map(([label, own]): Item => {
     const { total, known, knownCount } = sumAmounts(own.map(cents));

@@ -3,7 +3,6 @@ import type { Lang } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { IssuedKind } from '#kit/context/data-declaration.ts';
 import type { DocumentSource, IssuedRef } from '#kit/context/issued-shape.ts';
-import { issuedBefore09 } from '#kit/context/releases.ts';
 import { inTimeZone } from '#kit/dates/instant.ts';
 import { letterheadOf } from '#people/public.ts';
 import { logoBytes } from '#register/public.ts';
@@ -63,18 +62,17 @@ export async function dossierSource(
     })),
     head: { ...head, logo: head.logo ?? siteLogo },
     nameIds: letters.filter((one) => one.signatoryName !== null).map((one) => one.id),
-    erasedAt: await signatoryErasedAt(ctx, printed),
+    erasedAt: signatoryErasedAt(printed),
     isIncomplete: files.size < hashes.size || appended?.isIncomplete === true,
   };
 }
 
-/** When a signatory was last erased since the filing. After an earlier release's erasure, the file does not say so. */
-async function signatoryErasedAt(ctx: Ctx, { deposit, letters }: PrintedDossier): Promise<Date | undefined> {
-  const at = letters
+/** When a signatory was last erased since the filing. */
+function signatoryErasedAt({ deposit, letters }: PrintedDossier): Date | undefined {
+  return letters
     .flatMap(({ erasedAt }) => (deposit && erasedAt && erasedAt >= deposit.at ? erasedAt : []))
     .sort((a, b) => a.getTime() - b.getTime())
     .at(-1);
-  return at && !(await issuedBefore09(ctx, at)) ? at : undefined;
 }
 
 /** SQL: the last version of the call, for a deposit that has a questionnaire. */
@@ -98,7 +96,8 @@ const stillNamed = 'select letter_id from label.letter_signatory where name is n
 export const filedDossier: IssuedKind = {
   name: 'label.dossier',
   issued: `select id::text, coalesce((${outsideCover}), ''), at from label.deposit
-    union all select id::text, concat_ws('-', '${forExperts}', (${lastCallVersion})), at from label.deposit
+    union all select id::text, concat_ws('-', '${forExperts}', (${lastCallVersion})),
+      greatest(at, (select min(at) from label.assignment where candidature_id = deposit.candidature_id)) from label.deposit
     where 'object' in (jsonb_typeof(content -> 'governance'), jsonb_typeof(content -> 'questionnaire'))
       and exists (select from label.assignment where candidature_id = deposit.candidature_id)`,
   formats: ['pdf', 'docx'],

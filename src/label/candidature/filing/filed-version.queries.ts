@@ -2,7 +2,6 @@ import { sql } from 'kysely';
 import type { CitedDeliberation, RecordedVotes } from '#council/public.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { issuedBefore09 } from '#kit/context/releases.ts';
 import { civilDayIn } from '#kit/dates/instant.ts';
 import { formerNames, personName } from '#people/public.ts';
 import { type Deposit, findDeposit } from '../candidatures/deposits.queries.ts';
@@ -30,15 +29,14 @@ export async function nameAsFiled(ctx: Pick<Ctx, 'db'>, { personId, at }: Deposi
   return name && ((await formerNames(ctx.db, [personId], at)).get(personId) ?? name);
 }
 
-/** When the depositor was erased. An earlier release's receipt does not say so. */
+/** When the depositor was erased. */
 export async function depositorErasedAt(
   ctx: Pick<Ctx, 'db'>,
   { personId }: Deposit,
 ): Promise<Date | undefined> {
   const { rows } = await sql<{ at: Date }>`select erased_at as at from people.person
     where id = ${personId} and name is null and erased_at is not null`.execute(ctx.db);
-  const at = rows[0]?.at;
-  return at && !(await issuedBefore09(ctx, at)) ? at : undefined;
+  return rows[0]?.at;
 }
 
 export function votesHeldBy(

@@ -164,7 +164,7 @@ export const comparisonWords = {
   },
 } as const;
 
-/** What the receipt of a deposit says, on paper. Those from before release 0.9 are rendered with these texts: see `issuedBefore09`. */
+/** What the receipt of a deposit says, on paper. */
 export const receiptWords = {
   title: { fr: 'Récépissé de dépôt', en: 'Submission receipt' },
   subtitle: {

@@ -2,7 +2,6 @@ import { documentCheckpoint, isKeyOutOfReach, withCheckpoint } from '#journal/pu
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { IssuedKind } from '#kit/context/data-declaration.ts';
-import { ranReleaseAt } from '#kit/context/releases.ts';
 import { roleNames } from '#kit/context/viewer.ts';
 import { formatDay, formatInstant, inTimeZone } from '#kit/dates/instant.ts';
 import type { Screen } from '#kit/http/visit.ts';
@@ -15,7 +14,6 @@ import type { Candidature } from '../candidatures/queries.ts';
 import { readableDeposit } from './deposit.page.tsx';
 import { depositorErasedAt, filedVersion, nameAsFiled } from './filed-version.queries.ts';
 import { receiptWords } from './messages.ts';
-import { firstReceiptRoles, receiptRoles } from './receipt-roles.messages.ts';
 
 /** Everything a receipt is made of. Nothing else enters it: the same deposit gives the same paper. */
 export interface ReceiptFacts {
@@ -100,9 +98,7 @@ function letterBlocks(lang: Lang, { deposit }: ReceiptFacts): PdfBlock[] {
 async function mandateAsFiled(ctx: Ctx, { mandateId, at }: Deposit, lang: Lang): Promise<string | null> {
   const mandate = await findMandate(ctx, mandateId);
   if (!mandate) return null;
-  const names = (await ranReleaseAt(ctx, '27228120', at)) ? firstReceiptRoles : receiptRoles;
-  const role = names[mandate.role] ?? roleNames[mandate.role];
-  return `${role[lang]}, ${await organisationNameAt(ctx, mandate.organisationId, at)}`;
+  return `${roleNames[mandate.role][lang]}, ${await organisationNameAt(ctx, mandate.organisationId, at)}`;
 }
 
 /** A version that was sent to an outside call has none. */

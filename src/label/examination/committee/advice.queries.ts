@@ -4,7 +4,6 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { personName } from '#people/public.ts';
 import { findCandidature } from '../../candidature/candidatures/queries.ts';
 import type { AdviceContent, AdviceOutcome, AdviceText } from '../../model/advice.rules.ts';
-import type { IssuedDocument } from '../../model/document-version.rules.ts';
 import { withoutNames } from '../../model/expert-names.rules.ts';
 import type { CommitteeTables, OutsideAdviceTables } from '../../model/jury.tables.ts';
 import { sessionSubject } from '../jury/session-slug.rules.ts';
@@ -31,7 +30,7 @@ export async function adviceDraft(ctx: Pick<Ctx, 'db'>, placeId: string): Promis
   return { version, text, at };
 }
 
-export interface GivenAdvice extends IssuedDocument {
+export interface GivenAdvice {
   readonly content: AdviceContent;
   readonly sha256: string;
   readonly at: Date;
@@ -49,7 +48,7 @@ export function givenAdvices(
     .withTables<CommitteeTables>()
     .selectFrom('label.advice as advice')
     .innerJoin('label.session_candidature as place', 'place.id', 'advice.session_candidature_id')
-    .select(['advice.content', 'advice.sha256', 'advice.at', 'advice.document_version as documentVersion'])
+    .select(['advice.content', 'advice.sha256', 'advice.at'])
     .orderBy('advice.at', 'desc');
   return 'placeId' in of
     ? query.where('place.id', '=', of.placeId).execute()
