@@ -37,6 +37,7 @@ import { benchPagesBaseline } from './pages-baseline.ts';
 import { benchPeer } from './peer.ts';
 import { benchPeopleList } from './people-list.ts';
 import { benchPhotos } from './photos.ts';
+import { benchPlan } from './plan.ts';
 import { benchRealLists } from './real-lists.ts';
 import { benchResults } from './results.ts';
 import { benchSearchQuality } from './search-quality.ts';
@@ -69,6 +70,7 @@ const benches = {
   'small-host': benchSmallHost,
   dossier: benchDossier,
   photos: benchPhotos,
+  plan: benchPlan,
   site: benchSite,
   'many-posts': benchManyPosts,
   'contact-sheet': benchContactSheet,

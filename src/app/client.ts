@@ -27,6 +27,7 @@ import { keepUploads } from '#kit/ui/keep-upload.island.ts';
 import { startMenuCounts } from '#kit/ui/menu-counts.island.ts';
 import { startSearchShortcut } from '#kit/ui/search-shortcut.island.ts';
 import { startDossierDocument } from '#label/candidature/dossier/answers/document.island.ts';
+import { startPlanGrid } from '#label/candidature/plan/grid.island.ts';
 import { startMailPreview } from '#people/outbox/mailings/preview.island.ts';
 import { startPasskeys } from '#people/passkeys/passkey.island.ts';
 import { startKeyPause } from '#register/actors/matching/key-pause.island.ts';
@@ -71,6 +72,8 @@ startKeyPause();
 startInboxConfirmation();
 startInboxKeys();
 startKeeping();
+// Before the warning, so that a link waits for the cell that it left.
+startPlanGrid();
 startLeaveWarning();
 startLists();
 startMenuCounts();

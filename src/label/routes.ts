@@ -11,6 +11,7 @@ import { draftingRoutes } from './candidature/drafting/routes.ts';
 import { filingRoutes } from './candidature/filing/routes.ts';
 import { lettersRoutes } from './candidature/letters/routes.ts';
 import { openingRoutes } from './candidature/opening/routes.ts';
+import { planRoutes } from './candidature/plan/routes.ts';
 import { signUpRoutes } from './candidature/sign-up/routes.ts';
 import { teamRoutes } from './candidature/team/routes.ts';
 import { correctionsRoutes } from './corrections/routes.ts';
@@ -59,6 +60,7 @@ const routes: readonly Route[] = [
   ...openingRoutes,
   ...overviewRoutes,
   ...pastRoutes,
+  ...planRoutes,
   ...rehearsalRoutes,
   ...scoringRoutes,
   ...signUpRoutes,

@@ -277,6 +277,8 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/candidatures/:slug/dossier/pieces': `${rehearsal}/dossier/pieces`,
   '/candidatures/:slug/dossier/pieces/:id': null,
   '/candidatures/:slug/dossier/lettres': `${rehearsal}/dossier/lettres`,
+  '/candidatures/:slug/dossier/plan': `${rehearsal}/dossier/plan`,
+  '/candidatures/:slug/dossier/plan/:id': `${rehearsal}/dossier/plan/nouvelle-action`,
   '/candidatures/:slug/dossier/engagements': `${rehearsal}/dossier/engagements`,
   '/candidatures/:slug/dossier/engagements/:id': `${rehearsal}/dossier/engagements/${exampleId('commitment/repetition/E1')}`,
   '/candidatures/:slug/depots/:number/recepisse.pdf': null,

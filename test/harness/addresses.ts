@@ -35,6 +35,7 @@ const kinds: Readonly<Record<string, string>> = {
     lettres: 'signed',
     engagements: 'commitment',
     suivi: 'commitment',
+    plan: 'commitment',
     recours: 'appeal',
     candidature: 'candidature',
   },

@@ -18,8 +18,12 @@ import { reportedCommitments } from './reports.queries.ts';
 type Sources = ReadonlyMap<string, Source>;
 
 /** The commitments taken about one subject (`label/candidature/<id>`), in their order, with events and present state. */
-export function commitmentsOf(ctx: Pick<Ctx, 'db'>, subject: string): Promise<Commitment[]> {
-  return read(ctx, { by: 'subject', value: subject });
+export function commitmentsOf(
+  ctx: Pick<Ctx, 'db'>,
+  subject: string,
+  { withdrawn = false } = {},
+): Promise<Commitment[]> {
+  return read(ctx, { by: 'subject', value: subject }, withdrawn);
 }
 
 /** Every published commitment of this instance. */

@@ -197,6 +197,7 @@ export const dossierWords = {
 
 /** The rooms of the file. */
 export const dossierNavWords = {
+  plan: { fr: 'Projet', en: 'Project' },
   writing: { fr: 'Rédaction', en: 'Writing' },
   people: { fr: 'Contributeurs', en: 'Contributors' },
   support: { fr: 'Soutiens', en: 'Support' },

@@ -9,6 +9,7 @@ import { decisionSubject, externalCall } from '../candidature/candidatures/exter
 import { listCandidatures } from '../candidature/candidatures/queries.ts';
 import { readDraft } from '../candidature/dossier/draft.queries.ts';
 import { readAssets } from '../candidature/dossier/embeds/queries.ts';
+import { readPlan } from '../candidature/plan/queries.ts';
 import { actSubject } from '../examination/decisions/decision.rules.ts';
 import { readDecisions } from '../examination/decisions/queries.ts';
 import { readLocalTeam } from '../held/follow-up/mission/queries.ts';
@@ -32,6 +33,7 @@ export async function* applicationFiles({ ctx, viewer }: Visit): AsyncGenerator<
       yield { path: ['candidatures', slug, `${rank + 1}-${filename}`], content: await ctx.files.get(sha256) };
     const draft = jsonText(await readDraft(ctx, id));
     yield { path: ['candidatures', slug, 'brouillon.json'], content: draft };
+    yield { path: ['candidatures', slug, 'plan.json'], content: jsonText(await readPlan(ctx, id)) };
     const followUp = {
       commitments: await readFollowUp(ctx, id, isExternal),
       meetings: await listMeetings(ctx, id),

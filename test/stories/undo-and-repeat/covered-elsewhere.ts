@@ -4,6 +4,11 @@ import type { Exemption } from './writers.ts';
 /** Each test takes an action back, or cancels or reopens a record. */
 export const undoneElsewhere: readonly Exemption[] = [
   [
+    'src/label/candidature/plan/plan.story.test.ts',
+    'a plan is typed without scripts, and its funders and targets are the commitments',
+    '/candidatures/:slug/dossier/plan/:id restore',
+  ],
+  [
     'src/register/observatory/open-data/publication.story.test.ts',
     'a withdrawn version keeps its hashes and serves no file, until it is restored',
     '/donnees/registre/:number/retrait restored',

@@ -36,7 +36,7 @@ export function guarded(routes: readonly Route[]): Route[] {
 
 /** The pages that an application to an external call has. Any other belongs to this instance's programme. */
 const externalPages =
-  /^\/candidatures\/:slug($|\/(externe|suivi|soutenir|soutien-personnel|image)\b|(\/depots\/:number)?(\/dossier(\.\w+|-complet\.pdf)?|\/images\/:image)?$|\/dossier\/(questions|images|blocs|couverture|questionnaire|chiffres|pieces|lettres|annonce|engagements|gouvernance|equipe|notes|presentation|assemblee|deliberations|verification)\b)/;
+  /^\/candidatures\/:slug($|\/(externe|suivi|soutenir|soutien-personnel|image)\b|(\/depots\/:number)?(\/dossier(\.\w+|-complet\.pdf)?|\/images\/:image)?$|\/dossier\/(questions|images|blocs|couverture|questionnaire|chiffres|pieces|lettres|annonce|engagements|gouvernance|equipe|plan|notes|presentation|assemblee|deliberations|verification)\b)/;
 
 function programmeOnly(route: Route): Route {
   if (externalPages.test(route.path) || isWriterPage(route.path) || !route.path.startsWith('/candidatures/'))

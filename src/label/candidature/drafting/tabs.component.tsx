@@ -20,6 +20,7 @@ interface DossierPage {
 
 /** In the order of the work. A tab leads to its first page. */
 const pages: readonly DossierPage[] = [
+  { tab: 'plan', name: 'plan', path: 'dossier/plan' },
   { tab: 'writing', name: 'tasks', path: 'dossier', covers: ['externe/appel'] },
   { tab: 'writing', name: 'write', path: 'dossier/questions' },
   { tab: 'writing', name: 'figures', path: 'dossier/chiffres' },
@@ -84,7 +85,8 @@ export function dossierLinks(visit: Visit, candidature: Candidature): DossierLin
     .filter(({ name }) => name !== 'mission' || candidature.renews === null)
     .filter(
       ({ name }) =>
-        !['talk', 'councilNote', 'publicPage'].includes(name) || candidature.standing !== 'historical',
+        !['plan', 'talk', 'councilNote', 'publicPage'].includes(name) ||
+        candidature.standing !== 'historical',
     )
     .map((one) => ({
       ...one,

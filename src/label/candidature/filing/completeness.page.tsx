@@ -11,6 +11,7 @@ import { WaiverNote } from '../candidatures/waiver.component.tsx';
 import { AwaitedRequests, awaitedRequests } from '../dossier/awaited-requests.component.tsx';
 import { missingFrom, type Task, tasksOf } from '../dossier/tasks.rules.ts';
 import { attachmentWarnings } from '../letters/files/attachments.component.tsx';
+import { planCheck } from '../plan/check.component.tsx';
 import { filingWords } from './messages.ts';
 import { MissingList } from './missing-items.component.tsx';
 import { oldFigureWords } from './old-figures.messages.ts';
@@ -82,6 +83,7 @@ export const showCompleteness: Screen = async (visit) => {
         {votes}
         {fileWarnings}
         {warnings}
+        {await planCheck(visit, candidature)}
         <OldFigures visit={visit} slug={slug} figures={old} isAnnounced={missing.length === 0} />
         <Listed
           visit={visit}

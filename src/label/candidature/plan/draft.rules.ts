@@ -149,6 +149,19 @@ export function planYears({ head, actions, funding }: Omit<PlanDraft, 'targets'>
   return Array.from({ length: Math.max(...years) - first + 1 }, (_, index) => first + index);
 }
 
+/** What a plan covers until its team says otherwise. */
+export function proposedYears(today: string): number[] {
+  return [0, 1, 2].map((offset) => yearOf(today) + offset);
+}
+
+/** The same plan, or with the proposed years if it has none. */
+export function withYears<Draft extends PlanDraft>(draft: Draft, today: string): Draft {
+  if (planYears(draft).length > 0) return draft;
+  const years = proposedYears(today);
+  const period = { first: Math.min(...years), last: Math.max(...years) };
+  return { ...draft, head: { ...draft.head, period } };
+}
+
 function withRecord<Row extends { readonly id: string }>(rows: readonly Row[], row: Row): Row[] {
   return rows.some(({ id }) => id === row.id)
     ? rows.map((one) => (one.id === row.id ? row : one))

@@ -26,7 +26,11 @@ async function readHead(ctx: Reader, candidatureId: string): Promise<PlanHead & 
   return rows[0] ?? { ambition: '', period: null, priorities: [], details: {} };
 }
 
-async function readActions(ctx: Reader, candidatureId: string, areRemoved: boolean): Promise<PlanAction[]> {
+export async function readActions(
+  ctx: Reader,
+  candidatureId: string,
+  areRemoved: boolean,
+): Promise<PlanAction[]> {
   const { rows } = await sql<PlanAction>`
     select id, title, description, priority, lead, starts as start, ends as "end", cost,
       is_running_costs as "isRunningCosts", finding

@@ -14,7 +14,14 @@ import type { CommitmentDraft } from '../commitments/commitment-form.rules.ts';
 import { reviseCommitment } from '../commitments/revision.actions.ts';
 import { draftOf, isUnchangedBy } from '../commitments/revision.rules.ts';
 import { type CommitmentDetails, fundingCommitment, targetCommitment } from './commitment.rules.ts';
-import { type PlanChange, type PlanDraft, type PlanFault, planFaults, withChanges } from './draft.rules.ts';
+import {
+  noAmount,
+  type PlanChange,
+  type PlanDraft,
+  type PlanFault,
+  planFaults,
+  withChanges,
+} from './draft.rules.ts';
 import { readPlanDraft, type StoredPlan } from './queries.ts';
 
 export interface PlanWriter {
@@ -114,17 +121,20 @@ async function storeCommitments(
   after: PlanDraft,
 ): Promise<Record<string, CommitmentDetails>> {
   const details: Record<string, CommitmentDetails> = {};
+  const removedActions = new Set(removedRows(before.actions, after.actions).map(({ id }) => id));
   for (const line of changedRows(before.funding, after.funding)) {
+    const formerAction = before.details[line.id]?.actionId ?? '';
     const { id, funder, kind, wording, ...own } = line;
     await storeCommitment(tx, writer, before, id, (stored) => fundingCommitment(line, stored));
-    details[id] = own;
+    // The link stays stored, for the day that the action is brought back.
+    details[id] =
+      removedActions.has(formerAction) && !own.actionId ? { ...own, actionId: formerAction } : own;
   }
   for (const target of changedRows(before.targets, after.targets)) {
     const { id, due, ...own } = target;
     await storeCommitment(tx, writer, before, id, (stored) => targetCommitment(target, carrier, stored));
     details[id] = own;
   }
-  const removedActions = new Set(removedRows(before.actions, after.actions).map(({ id }) => id));
   const removedTargets = removedRows(before.targets, after.targets);
   for (const { id } of [...removedRows(before.funding, after.funding), ...removedTargets])
     await reviseCommitment(tx, { ...writer, id, draft: null, reason });
@@ -135,16 +145,17 @@ async function storeCommitments(
 
 /**
  * Makes all these changes, or none if `planFaults` finds a fault. It locks the candidature. The caller checks the
- * permission and that the dossier may still change, and journals the action.
+ * permission and that the dossier may still change, and journals the action. It gives `stored` if it has read the plan under that lock.
  */
 export async function writePlan(
   tx: Tx,
   writer: PlanWriter,
   changes: readonly PlanChange[],
+  stored?: StoredPlan,
 ): Promise<Result<null, PlanFault>> {
   const { candidatureId } = writer;
   const held = await holdCandidature(tx, candidatureId);
-  const before = await readPlanDraft({ db: readOnly(tx) }, candidatureId);
+  const before = stored ?? (await readPlanDraft({ db: readOnly(tx) }, candidatureId));
   const faults = planFaults(before, changes);
   if (faults.length > 0) return refuse(...faults);
   const after = withChanges(before, changes);
@@ -161,4 +172,14 @@ export async function writePlan(
       last_year = excluded.last_year, priorities = excluded.priorities,
       details = stored.details || excluded.details`.execute(tx);
   return ok(null);
+}
+
+/** Starts a new dossier from another's ambition, priorities and actions. Dates, money and targets belong to the earlier period. */
+export async function copyPlan(tx: Tx, from: string, to: string): Promise<void> {
+  await sql`insert into label.plan (candidature_id, ambition, priorities)
+    select ${to}::uuid, ambition, priorities from label.plan where candidature_id = ${from}`.execute(tx);
+  await sql`
+    insert into label.plan_action (candidature_id, id, position, title, description, priority, lead, cost, is_running_costs)
+    select ${to}::uuid, id, position, title, description, priority, lead, ${JSON.stringify(noAmount)}::text::jsonb, is_running_costs
+    from label.plan_action where candidature_id = ${from} and removed_at is null`.execute(tx);
 }

@@ -4,11 +4,14 @@ import { enterFigure } from '../../../../test/harness/dossier-steps.ts';
 import { addFiled, addLabelled, stepOn } from '../../../../test/harness/life-steps.ts';
 import { sqlOn } from '../../../../test/harness/other-file.ts';
 import { noteOutcome } from '../../../../test/harness/own-site-steps.ts';
+import { samplePlan } from '../../../../test/harness/sample-plan.ts';
 import { runTask } from '../../../../test/harness/scheduler.ts';
+import { storePlan } from '../../../../test/harness/store-plan.ts';
 import { story, type World } from '../../../../test/harness/world.ts';
 import { commitmentWords } from '../../candidature/commitments/messages.ts';
 import { updateWords } from '../../candidature/dossier/figures/update.messages.ts';
 import { oldFigureWords } from '../../candidature/filing/old-figures.messages.ts';
+import { readPlan } from '../../candidature/plan/queries.ts';
 import { labelTaskWords } from '../../overview/label-tasks.page.ts';
 import { engagementWords } from '../follow-up/messages.ts';
 import { publicCommitments } from '../follow-up/public-commitments.queries.ts';
@@ -161,7 +164,12 @@ story(
       await backInPlay(world),
       JSON.stringify(content),
     ]);
+    await storePlan(world.ctx, 'essai', { ...samplePlan, funding: [], targets: [] });
     const id = await askAndFile(world);
+    assert.partialDeepStrictEqual(await readPlan(world.ctx, id), {
+      ambition: samplePlan.ambition,
+      actions: samplePlan.actions.map(({ title }) => ({ title, start: null, cost: { totalCents: null } })),
+    });
     assert.deepEqual(
       await sqlOn(world, 'select content from label.governance where candidature_id = $1', [id]),
       [{ content }],

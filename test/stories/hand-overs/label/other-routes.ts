@@ -47,6 +47,10 @@ export const otherRoutes: Readonly<Record<string, string>> = {
     'dossier/questions/:key/disposition',
   ]),
   ...because('It enters what a figure’s own form enters: see grid.story.test.ts.', ['dossier/chiffres']),
+  ...because('It enters the plan and its commitments: see plan.story.test.ts.', [
+    'dossier/plan',
+    'dossier/plan/:id',
+  ]),
   ...because('It writes answers from a Word file: see word-import.story.test.ts.', [
     'dossier/word',
     'dossier/word/:id',
