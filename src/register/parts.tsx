@@ -37,10 +37,6 @@ export { mapPicture } from './observatory/charts/map-picture.component.tsx';
 export { worldSketch } from './observatory/charts/world-map.component.tsx';
 export { RoundsDownloads } from './observatory/dashboards/funding.component.tsx';
 export { observatoryAnswers } from './observatory/dashboards/observatory/answers.component.ts';
-export {
-  FindingCard,
-  FindingDrawing,
-  FindingNotes,
-} from './observatory/findings/model/card.component.tsx';
+export { FindingCard } from './observatory/findings/model/card.component.tsx';
 export { FillLayersLink, mayFillLayers } from './observatory/settings/layers.component.tsx';
 export { summariesPath } from './observatory/settings/summaries-path.rules.ts';

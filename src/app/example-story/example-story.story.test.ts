@@ -219,13 +219,13 @@ story('the story starts in the table, and one button leads from each result to t
   const before = await realRecords(world);
   const who = world.visitor();
   const opening = await who.get('/territoire');
-  for (const part of ['.case-figures li', '.finding-cards .finding'])
+  for (const part of ['.case-figures li', '.block-cards .block-card'])
     assert.equal(textsOf(opening, part).length, 3);
   const table = await press(who, await who.get(storyPath));
   assert.equal(table.path, tablePath);
   const kept = await keepFinding(who, await press(who, table));
   const site = assertShows(await press(who, kept), 'finding', '/territoire');
-  assert.equal(textsOf(site, '.finding-cards .finding').length, 3);
+  assert.equal(textsOf(site, '.block-cards .block-card').length, 3);
   const landscape = assertShows(await press(who, site), 'finding', '/acteurs/paysage');
   // No software company has closed, and six are large.
   const software = /\d+/.exec(landscape.root.querySelector('a[href$="layer=software"]')?.text ?? '')?.[0];

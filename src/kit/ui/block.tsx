@@ -67,6 +67,19 @@ export function BlockView({ level = 3, subtitle, noteNumber, isCard, children, .
   );
 }
 
+/** The notes that `noteNumber` leads to, from 1. */
+export function NoteList(props: { readonly notes: readonly string[]; readonly label?: string }): VNode {
+  return (
+    <ol class="block-notes" aria-label={props.label}>
+      {props.notes.map((note, rank) => (
+        <li key={rank} id={`note-${rank + 1}`}>
+          {note}
+        </li>
+      ))}
+    </ol>
+  );
+}
+
 /** A block's content, without its title, caption, caveat and note. */
 export function BlockDrawing({ block, ...props }: DrawingProps): VNode {
   switch (block.kind) {

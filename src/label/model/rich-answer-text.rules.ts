@@ -9,13 +9,18 @@ export function pictureName({ id, format }: Omit<ShownFile, 'sha256'>): string {
   return `image-${id}.${format === 'jpeg' ? 'jpg' : format}`;
 }
 
-export function sourceLine(block: AnswerBlock, lang: Lang): string {
+/** Its perimeter, date and source. */
+export function perimeterLine(block: AnswerBlock, lang: Lang): string {
   const { remark, source, perimeter } = block[lang];
-  const start = remark ? `${remark} ${perimeter.charAt(0).toUpperCase()}${perimeter.slice(1)}` : perimeter;
+  const start = remark ? perimeter.charAt(0).toUpperCase() + perimeter.slice(1) : perimeter;
   const day = formatPartialDate(block.day, lang);
   return lang === 'fr'
     ? `${start}, au ${day}. Source\u00a0: ${source}.`
     : `${start}, as of ${day}. Source: ${source}.`;
+}
+
+export function sourceLine(block: AnswerBlock, lang: Lang): string {
+  return [block[lang].remark, perimeterLine(block, lang)].filter(Boolean).join(' ');
 }
 
 /** A caption that was left as proposed follows the reader's language. */

@@ -6,6 +6,7 @@ import { mayWithAny } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { NoteList } from '#kit/ui/block.tsx';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -17,7 +18,8 @@ import {
   examinerPermissions,
   unlikeness,
 } from '#label/public.ts';
-import { FindingCard, FindingNotes } from '#register/parts.tsx';
+import { FindingCard } from '#register/parts.tsx';
+import { noteText } from '#register/public.ts';
 import { FigureLink } from '../members/figure.component.tsx';
 import { lacksPerimeter, networkPath } from '../model/member.rules.ts';
 import { measureName, networkWords, totalDetail } from '../model/messages.ts';
@@ -54,12 +56,12 @@ export const showComparison: Screen = async (visit) => {
       <>
         {bars.length > 0 && (
           <>
-            <div class="finding-cards">
+            <div class="block-cards">
               {bars.map((one) => (
                 <FindingCard key={one.sentence.fr} finding={one} lang={lang} level={2} noteNumber={1} />
               ))}
             </div>
-            <FindingNotes findings={bars.slice(0, 1)} lang={lang} />
+            <NoteList notes={bars.slice(0, 1).map((one) => noteText(one, lang))} />
           </>
         )}
         {asked.size === 0 && bars.length === 0 && <Notice kind="info" text={w.noFigures} />}

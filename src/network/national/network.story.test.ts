@@ -122,7 +122,7 @@ onEmpty(
     assert.deepEqual(await cards('?domain=energy'), ['Beta']);
     assert.deepEqual(await cards(`?commune=Brest&territory=${network.territories[1].id}`), ['Alpha']);
 
-    const bars = (await visitor.get('/labels/reseau/comparaison')).root.querySelectorAll('.finding');
+    const bars = (await visitor.get('/labels/reseau/comparaison')).root.querySelectorAll('.block-card');
     const barsOf = (rank) => bars[rank].querySelectorAll('li').map((one) => one.text);
     assert.deepEqual(barsOf(1), ['Armor 57', 'Iroise 40'], 'a territory without jobs has no bar');
 

@@ -15,11 +15,12 @@ import { worded } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { renderHandout } from '#kit/pdf/handout.ts';
+import { NoteList } from '#kit/ui/block.tsx';
 import { Fold } from '#kit/ui/fold.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { ownSites, programmeLetterhead } from '#people/public.ts';
-import { FindingNotes, headlineFigures, LargeFigures, RoundsDownloads } from '#register/parts.tsx';
-import { brochureLetterhead } from '#register/public.ts';
+import { headlineFigures, LargeFigures, RoundsDownloads } from '#register/parts.tsx';
+import { brochureLetterhead, noteText } from '#register/public.ts';
 import { missionPath, outreachPermissions, pressPath, runsMission } from '../core/access.rules.ts';
 import { missionCrumbs } from '../core/display.component.tsx';
 import type { Mission } from '../core/model.rules.ts';
@@ -175,7 +176,7 @@ export const showPressKit: Screen = async (visit) => {
         <PressCompanies kit={kit} />
         {mission && <DocumentBlocks blocks={territoryIntroduction(kit)} />}
         {facts.findings.length > 0 && !kit.network.figures && (
-          <FindingNotes findings={facts.findings} lang={lang} />
+          <NoteList notes={facts.findings.map((one) => noteText(one, lang))} />
         )}
         <Fold title={<h2>{w.sources}</h2>}>
           <p>{worded(all.drawn, { day: civilDay(visit.ctx.now()) }, lang)}</p>

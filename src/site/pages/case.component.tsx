@@ -6,24 +6,25 @@ import { hasArea } from '#kit/context/areas.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { BlockDrawing, NoteList } from '#kit/ui/block.tsx';
 import {
   FillLayersLink,
   FindingCard,
-  FindingDrawing,
   mayFillLayers,
   type OpeningFigure,
   openingFigures,
   plainCounts,
 } from '#register/parts.tsx';
-import type { ShownFinding } from '#register/public.ts';
 import {
   directoryChain,
   type Finding,
+  findingBlock,
   findingsPath,
   keptFindings,
   noteText,
   publicFindingPath,
   registerPermissions,
+  type ShownFinding,
   sentenceOf,
 } from '#register/public.ts';
 import type { Section } from '../core/page.rules.ts';
@@ -133,7 +134,7 @@ export async function findings(
   if (cards.length === 0) return null;
   const body = (
     <>
-      <div class="finding-cards" data-count={cards.length}>
+      <div class="block-cards" data-count={cards.length}>
         {cards.map((one, at) => (
           <FindingCard key={at} finding={one} lang={lang} noteNumber={notes.indexOf(noteText(one, lang)) + 1}>
             {one.key && (
@@ -166,7 +167,7 @@ export async function chain(visit: Visit, _: Section, { steps, cards }: PageCase
       : null;
   return {
     title: sentenceOf(steps, lang),
-    body: <FindingDrawing picture={steps.picture} lang={lang} />,
+    body: <BlockDrawing block={findingBlock(steps, lang)} lang={lang} />,
     more: { path: '/acteurs/paysage', label: highlightWords.landscape[lang] },
     finding: steps,
   };
@@ -175,12 +176,8 @@ export async function chain(visit: Visit, _: Section, { steps, cards }: PageCase
 export function CaseNotes({ visit, pageCase: { notes } }: Props): VNode | null {
   if (notes.length === 0) return null;
   return (
-    <ol class="finding-notes case-notes" aria-label={highlightWords.notes[visit.lang]}>
-      {notes.map((note, at) => (
-        <li key={note} id={`note-${at + 1}`}>
-          {note}
-        </li>
-      ))}
-    </ol>
+    <div class="case-notes">
+      <NoteList notes={notes} label={highlightWords.notes[visit.lang]} />
+    </div>
   );
 }

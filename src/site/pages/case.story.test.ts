@@ -43,7 +43,7 @@ onPeople(
       '450 608 habitants2',
       '49 communes2',
     ]);
-    assert.deepEqual(textsOf(counted, '.finding li'), [
+    assert.deepEqual(textsOf(counted, '.block-card li'), [
       ...['Santé 7', 'Énergie 5'],
       ...['2010–2014 2', '2015–2019 5', '2020–2024 5'],
       ...['Grenoble 8', 'Meylan 4'],
@@ -52,7 +52,7 @@ onPeople(
       highlightWords.round.fr,
       highlightWords.chain.fr,
     ]);
-    assert.deepEqual(textsOf(counted, '.finding-steps > li > span'), [
+    assert.deepEqual(textsOf(counted, '.block-steps > li > span'), [
       '6 font du matériel',
       '6 font du logiciel',
     ]);

@@ -164,7 +164,7 @@ export async function drawHighlight(
         {shown.more && <a href={visit.href(shown.more.path)}>{shown.more.label}</a>}
       </header>
       {shown.finding?.statement?.[visit.lang] && (
-        <p class="finding-statement">{shown.finding.statement[visit.lang]}</p>
+        <p class="block-subtitle">{shown.finding.statement[visit.lang]}</p>
       )}
       {text && <PageText visit={visit} text={text} topHeading={3} />}
       {shown.body}

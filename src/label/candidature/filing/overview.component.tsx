@@ -1,9 +1,9 @@
 import type { ComponentChildren, VNode } from 'preact';
 import type { Lang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { NoteList } from '#kit/ui/block.tsx';
 import type { BlockNotes } from '../../model/block-notes.rules.ts';
 import type { Illustrated } from '../../model/rich-answer.rules.ts';
-import { blockTitle } from '../../model/rich-answer-text.rules.ts';
 import { BlockContent } from '../dossier/embeds/block.component.tsx';
 import { overviewWords } from './overview.messages.ts';
 
@@ -32,10 +32,12 @@ export function DossierOverview({
       {children}
       <div class="dossier-overview">
         {overview.map((block) => (
-          <div key={block.id} class={block.kind === 'chart' ? 'finding' : undefined}>
-            <h3 class="finding-sentence">{blockTitle({ label: '' }, block, visit.lang)}</h3>
-            <BlockContent visit={visit} block={block} images={images} notes={notes} />
-          </div>
+          <BlockContent
+            key={block.id}
+            {...{ visit, block, images, notes }}
+            level={3}
+            isCard={block.kind === 'chart'}
+          />
         ))}
       </div>
     </section>
@@ -47,13 +49,7 @@ export function DossierNotes({ lang, notes }: { lang: Lang; notes: BlockNotes | 
   return (
     <section aria-labelledby="frozen-notes">
       <h2 id="frozen-notes">{overviewWords.notes[lang]}</h2>
-      <ol class="finding-notes">
-        {notes.texts.map((text, rank) => (
-          <li key={text} id={`note-${rank + 1}`}>
-            {text}
-          </li>
-        ))}
-      </ol>
+      <NoteList notes={notes.texts} />
     </section>
   );
 }

@@ -51,7 +51,7 @@ onPeople(
     const chosen = await lead.send(refused.form(comparisonWords.savePeers), { peers: 'Villeurbanne\nDijon' });
     const outdated = await lead.send(page.form(comparisonWords.savePeers), { peers: 'Rennes' });
     assert.equal(outdated.status, 409);
-    const bars = chosen.root.querySelector('.finding-bars')?.querySelectorAll('li');
+    const bars = chosen.root.querySelector('.block-bars')?.querySelectorAll('li');
     assert.deepEqual(
       bars?.map(({ text }) => text),
       ['1er\u00a0Grenoble 2,2', 'Dijon, hors classement 1,1', '4e\u00a0Lyon 0,8'],

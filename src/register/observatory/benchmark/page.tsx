@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { BlockDrawing } from '#kit/ui/block.tsx';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { EmptyState } from '#kit/ui/empty-state.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -8,8 +9,7 @@ import { page } from '#kit/ui/page.tsx';
 import { settingsWords } from '#register/actors/core/settings.messages.ts';
 import { perimeterCodes } from '#register/actors/places/perimeter.queries.ts';
 import { findTerritory } from '#register/actors/places/territory-codes.rules.ts';
-import { FindingDrawing } from '../findings/model/card.component.tsx';
-import { noteText } from '../findings/model/shown.rules.ts';
+import { noteText, pictureContent } from '../findings/model/shown.rules.ts';
 import { type Area, type Comparison, comparisonPath } from './comparison.rules.ts';
 import {
   isTooFew,
@@ -82,7 +82,7 @@ function List(props: ListProps): VNode {
       {!list.isPublic && <Notice kind="info" text={w.isPrivate} />}
       {list.needsRecount && <Notice kind="info" text={w.needsRecount} />}
       {caveat && <p>{caveat[lang]}</p>}
-      <div class="finding-cards">
+      <div class="block-cards">
         {measuresOf(comparison).map((measure) => (
           <MeasureCard key={measure.key} {...props} measure={measure} />
         ))}
@@ -98,7 +98,7 @@ function List(props: ListProps): VNode {
         </ul>
       )}
       {list.counts.tags.length > 0 && <Sectors {...props} />}
-      <p class="finding-note">{noteText({ note: noteOf(comparison, null) }, lang)}</p>
+      <p class="block-note">{noteText({ note: noteOf(comparison, null) }, lang)}</p>
     </section>
   );
 }
@@ -123,13 +123,16 @@ function MeasureCard({ comparison, peers, lang, measure }: ListProps & { measure
   const areas = [own, ...peers];
   const caveat = sumCaveat(comparison, areas, measure);
   return (
-    <div class="finding">
-      <h3 class="finding-sentence">{measure.name[lang]}</h3>
+    <div class="block block-card">
+      <h3 class="block-title">{measure.name[lang]}</h3>
       <p>{standingText(comparison, measure, lang)}</p>
-      <FindingDrawing picture={{ kind: 'bars', items: rankedBars(comparison, areas, measure) }} lang={lang} />
-      {caveat && <p class="finding-caveat">{caveat[lang]}</p>}
+      <BlockDrawing
+        block={pictureContent({ kind: 'bars', items: rankedBars(comparison, areas, measure) }, lang)}
+        lang={lang}
+      />
+      {caveat && <p class="block-caveat">{caveat[lang]}</p>}
       {list.isPublic && list.hiddenPeriods.includes(measure.period ?? '') && (
-        <p class="finding-caveat">{comparisonWords.hasHidden[lang]}</p>
+        <p class="block-caveat">{comparisonWords.hasHidden[lang]}</p>
       )}
     </div>
   );

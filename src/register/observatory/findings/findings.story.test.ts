@@ -129,7 +129,7 @@ onPeople('the press kit, a dossier and its talk print the statement under a titl
 onPeople('confidential figures and team-only companies change no finding', async (world) => {
   const { lead } = await keepThree(world);
   const cards = async (): Promise<string[]> =>
-    (await lead.get(findingsPath)).root.querySelectorAll('.finding').map((one) => one.text);
+    (await lead.get(findingsPath)).root.querySelectorAll('.block-card').map((one) => one.text);
   const before = await cards();
   const api = await apiAs(world, 'territory-lead');
   const round = (actorId: string, at: number, confidential: boolean) =>

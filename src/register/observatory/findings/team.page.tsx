@@ -53,8 +53,8 @@ function KeptCard({ visit, all, kept }: Props & { readonly kept: KeptFinding }):
       {tools}
     </FindingCard>
   ) : (
-    <div class="finding">
-      <h3 class="finding-sentence">{about}</h3>
+    <div class="block block-card">
+      <h3 class="block-title">{about}</h3>
       {tools}
     </div>
   );
@@ -95,7 +95,7 @@ function Group({ id, title, cards, children }: GroupProps): VNode | null {
         {title}
       </h2>
       {children}
-      <ol class="finding-cards">
+      <ol class="block-cards">
         {cards.map((card) => (
           <li key={card.key}>{card}</li>
         ))}

@@ -18,9 +18,7 @@ export const embedWords = {
     en: 'This data follows the public directory. It is frozen when you submit.',
   },
   definition: { fr: 'Définition', en: 'Definition' },
-  source: { fr: 'Source et méthode', en: 'Source and method' },
   notDrawn: { fr: (row: string) => `${row}, hors graphique :`, en: (row: string) => `${row}, not drawn:` },
-  values: { fr: 'Les valeurs de l’image', en: 'The picture’s values' },
   mapAlt: {
     fr: 'Carte du nombre d’entreprises par commune. La liste qui suit donne les principales.',
     en: 'Map of the number of companies in each town. The list that follows gives the main ones.',

@@ -1,7 +1,7 @@
 // The texts and sizes that every page, document and picture of a finding shares.
 import type { Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
-import type { Block } from '#kit/blocks/block.ts';
+import type { Block, BlockContent } from '#kit/blocks/block.ts';
 import type { Unit } from '#kit/blocks/value.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import {
@@ -51,8 +51,7 @@ export function findingUnit(picture: FindingPicture): Unit {
   return (picture.kind !== 'dots' && picture.unit) || 'number';
 }
 
-export function findingBlock(finding: ShownFinding, lang: Lang): Block {
-  const { picture, caveat } = finding;
+export function pictureContent(picture: FindingPicture, lang: Lang): BlockContent {
   return {
     kind: 'chart',
     shape: picture.kind,
@@ -62,6 +61,13 @@ export function findingBlock(finding: ShownFinding, lang: Lang): Block {
       ...(note && { note: note[lang] }),
       isHighlighted,
     })),
+  };
+}
+
+export function findingBlock(finding: ShownFinding, lang: Lang): Block {
+  const { picture, caveat } = finding;
+  return {
+    ...pictureContent(picture, lang),
     title: sentenceOf(finding, lang),
     caption: captionText(finding, lang),
     ...(caveat && { caveat: caveat[lang] }),
