@@ -29,7 +29,6 @@ export {
   type LargeFigure,
   LargeFigures,
 } from './directory/profile/headline-figures.component.tsx';
-export { YearChart, yearChartSize } from './directory/profile/year-chart.component.tsx';
 export { meetingRequests } from './for-companies/introductions/company.component.ts';
 export { MonthlyViews, viewColumns } from './for-companies/page-views/tables.component.tsx';
 export { mapOverview } from './observatory/charts/map-overview.component.tsx';

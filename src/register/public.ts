@@ -345,6 +345,7 @@ export {
   yearTotals,
 } from './directory/profile/company-figures.rules.ts';
 export { actorEntry } from './directory/profile/entry.rules.ts';
+export { yearChart } from './directory/profile/year-chart.rules.ts';
 export { someLackAccess } from './for-companies/access/offer.queries.ts';
 export {
   acceptedIntroductions,

@@ -111,12 +111,12 @@ onPeople('a bracket meets a threshold, and a year with few answers is not a fall
   const directory = await visitor.get('/acteurs?headcountMin=10&headcountMax=19');
   directory.shows('Alpha');
   directory.lacks('Beta', 'Gamma', 'Delta');
-  const chart = (await visitor.get('/champions')).root.querySelector('.year-chart');
+  const chart = (await visitor.get('/champions')).root.querySelector('.block-bars');
   assert.match(
-    chart?.getAttribute('aria-label') ?? '',
-    new RegExp(`2025, 1\\s000\\. 2026, ${headlineWords.incomplete.fr}$`),
+    chart?.text ?? '',
+    new RegExp(`2025 \\S+ 1\\s000\\s*2026 \\S+ ${headlineWords.incomplete.fr} ${lowerBoundWords.atLeast.fr}`),
   );
-  assert.match((await visitor.get('/acteurs/tableau?perimetre=annuaire')).body, /≥206/);
+  assert.match((await visitor.get('/acteurs/tableau?perimetre=annuaire')).body, /block-value">au moins 206/);
 });
 
 async function jsonAt(visitor: Visitor, path: string): Promise<unknown> {

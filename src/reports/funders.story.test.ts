@@ -105,7 +105,7 @@ onPeople(
     for (const mark of report.root.querySelectorAll('.report-mark'))
       assert.ok(report.root.querySelector(mark.getAttribute('href')));
 
-    const [logo, initials] = report.root.querySelectorAll('.report-champions .logo');
+    const [logo, initials] = report.root.querySelectorAll('[data-kind=champions] .logo');
     assert.equal(initials.getAttribute('data-letters'), 'B');
     const address = logo.getAttribute('src');
     await sendLogo(lead, 'alpha', 'maroon');
@@ -120,7 +120,7 @@ onPeople(
       assert.ok(pdf.includes(sign), sign);
     if (canReadPdf()) {
       const texts = report.root
-        .querySelectorAll('.report-champions strong, .report-signature')
+        .querySelectorAll('[data-kind=champions] strong, .report-signature')
         .map((one) => one.text);
       for (const text of [...texts, 'Web Summit', '#panic()', measureNames.map.en[0]])
         assert.ok(pdfText(pdf).includes(text), text);

@@ -301,7 +301,7 @@ onPeople('a report has the territory’s own sectors, kinds and colour, and noth
   for (const path of ['/rapports-annuels/2026', '/acteurs/tableau', '/territoire/presse']) {
     const shown = await reader.get(path);
     shown.shows('FinTech', 'Deeptech');
-    for (const part of shown.root.querySelectorAll('main table, .report-bars'))
+    for (const part of shown.root.querySelectorAll('main table, .report-panels .block-bars'))
       assert.ok(!part.text.includes(domains.finance.fr), path);
   }
 });

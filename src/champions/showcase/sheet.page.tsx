@@ -1,5 +1,7 @@
-import { cloneElement } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { blockGrid } from '#kit/blocks/grid.ts';
+import { shapesSvg } from '#kit/blocks/svg.ts';
+import { blockLines } from '#kit/blocks/text.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -10,7 +12,6 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { documentColours } from '#kit/pdf/document-colours.ts';
 import { renderHandout } from '#kit/pdf/handout.ts';
 import type { PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
-import { YearChart, yearChartSize } from '#register/parts.tsx';
 import {
   actorStages,
   brochureLetterhead,
@@ -19,7 +20,6 @@ import {
   factText,
   headlineText,
   headlineTypes,
-  headlineWords,
   holderOf,
   kindOf,
   logoBytes,
@@ -35,7 +35,7 @@ import {
   sourceName,
   summaryIn,
   untilText,
-  yearText,
+  yearChart,
   yearTotals,
 } from '#register/public.ts';
 import { cohortsOfActor, membersOf } from '../cohorts/queries.ts';
@@ -216,38 +216,21 @@ function blocksOf(sheet: Sheet): PdfBlock[] {
 
 const namespace = 'http://www.w3.org/2000/svg';
 
-/** The classes of `picture.css` that a year chart uses, in the PDF's font and larger, since three charts share a line. */
-function chartStyle(colour: string | undefined): string {
-  const { bar, deep, accent } = documentColours(colour);
-  return `text { font-family: "Libertinus Serif"; font-size: 17px; fill: #12232b } .p-head { font-size: 22px; font-weight: bold }
-  .p-begun { fill: ${bar} } .p-ended { fill: ${colour ? deep : accent} } .p-axis { stroke: #6a7d85 }
-  .p-unknown { fill: #e7eeee; stroke: #6a7d85; stroke-dasharray: 3 3 }`;
-}
-
 function chartsOf({ champion, colour, day, lang }: Sheet): PdfDocument['picture'] {
-  const series = headlineTypes
-    .map((type) => ({
-      type,
-      years: yearTotals([champion.facts], type, day).filter((one) => one.total !== null),
-    }))
-    .filter(({ years }) => years.length > 0);
-  if (series.length === 0) return undefined;
-  const { width, height } = yearChartSize;
-  const step = width + 30;
-  const svg = renderSvg(
-    // biome-ignore lint/a11y/noSvgWithoutTitle: the PDF gives it `alt`.
-    <svg xmlns={namespace} viewBox={`0 0 ${3 * step - 30} ${height}`}>
-      <style dangerouslySetInnerHTML={{ __html: chartStyle(colour) }} />
-      {series.map(({ type, years }, index) =>
-        cloneElement(YearChart({ lang, type, years }), { x: index * step, width, height }),
-      )}
-    </svg>,
-  );
-  const alt = series.map(({ type, years }) => {
-    const values = years.map((one) => `${one.year} ${yearText(type, one, lang)}`);
-    return `${headlineWords[type][lang]}, ${values.join(', ')}.`;
+  const charts = headlineTypes.flatMap((type) => {
+    const years = yearTotals([champion.facts], type, day).filter((one) => one.total !== null);
+    return years.length > 0 ? yearChart(type, years, lang) : [];
   });
-  return { svg, alt: alt.join(' ') };
+  if (charts.length === 0) return undefined;
+  const w = 1020;
+  const { deep, accent } = documentColours(colour);
+  const { height, shapes } = blockGrid(charts, (w * charts.length) / 3, 3, {
+    lang,
+    size: 14,
+    highlight: colour ? deep : accent,
+  });
+  const alt = charts.map((chart) => `${chart.title}, ${blockLines(chart, lang).join(', ')}.`);
+  return { svg: shapesSvg(shapes, { w, h: height }), alt: alt.join(' ') };
 }
 
 function logoOf({ champion, logo, colour }: Sheet): string {

@@ -1,8 +1,9 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { BlockView } from '#kit/ui/block.tsx';
 import { DataTable } from '#kit/ui/data-table.tsx';
-import { SourceLine, YearChart } from '#register/parts.tsx';
+import { SourceLine } from '#register/parts.tsx';
 import {
   type FactSource,
   growthText,
@@ -13,6 +14,7 @@ import {
   sourceName,
   statedWords,
   type YearTotal,
+  yearChart,
   yearText,
 } from '#register/public.ts';
 import { type Cohort, isTeamChoice } from '../core/cohort.rules.ts';
@@ -71,7 +73,7 @@ export function CohortCharts({ lang, cohort, showcase, csv }: Props & { csv: str
   return (
     <section class="stack" data-gap="small" aria-labelledby="trends">
       <h2 id="trends">{w.trends}</h2>
-      <div class="year-charts">
+      <div class="block-cards">
         {types.map((type) => {
           const { years } = showcase.totals[type];
           const cited = new Set(years.flatMap((one) => one.facts.map((fact) => fact.source.slug)));
@@ -82,8 +84,7 @@ export function CohortCharts({ lang, cohort, showcase, csv }: Props & { csv: str
             return one.expected === undefined ? text : `${text} (${headlineWords.incomplete[lang]})`;
           };
           return (
-            <div key={type}>
-              <YearChart lang={lang} type={type} years={years} of={cohort.selected} />
+            <BlockView key={type} block={yearChart(type, years, lang, cohort.selected)} lang={lang} isCard>
               <details class="showcase-table">
                 <summary>
                   {w.asTable}
@@ -107,7 +108,7 @@ export function CohortCharts({ lang, cohort, showcase, csv }: Props & { csv: str
                   csv={csv}
                 />
               </details>
-            </div>
+            </BlockView>
           );
         })}
       </div>

@@ -9,7 +9,7 @@ import { type PartName, partNames, partsOf } from './money.rules.ts';
 
 type BarPart = PartName | 'available';
 
-export const partTones: Readonly<Record<BarPart, PartTone>> = {
+const partTones: Readonly<Record<BarPart, PartTone>> = {
   paid: 'dark',
   due: 'medium',
   promised: 'light',

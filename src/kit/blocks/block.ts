@@ -15,6 +15,8 @@ export interface Item {
   readonly isHighlighted?: boolean;
   /** A part that is still to find. It is drawn as an outline. */
   readonly isMissing?: boolean;
+  /** Where the dark and the medium part of its bar end on a page, between 0 and 1. The rest is light. */
+  readonly shades?: readonly number[];
   /** The page of this site that lists what it counts. */
   readonly path?: string;
 }

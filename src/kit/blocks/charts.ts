@@ -112,7 +112,7 @@ export function bars(chart: Chart, area: Area, style: DrawingStyle): Drawing {
         heightOf(item.text, size, textWidth, isBold),
       ),
       shapes: [
-        written(label, { ...row, w: labelWidth }, size, { isBold }),
+        { ...written(label, { ...row, w: labelWidth }, size, { isBold }), link: item.path },
         ...(w > 0 ? [box(bar, item.colour, Math.min(3, w / 2), item.isMissing)] : []),
         written(item.text, { ...row, x: bar.x + w + 0.4 * size, w: textWidth }, size, { isBold }),
       ],
@@ -155,7 +155,9 @@ function columns(chart: Chart, area: Area, style: DrawingStyle): Drawing {
     const y = base - start - h;
     const text = { isBold: item.isHighlighted ?? false, align: 'center' } as const;
     return [
-      ...under(item, x, base + 0.4 * size).shapes,
+      ...under(item, x, base + 0.4 * size).shapes.map((one, line) =>
+        line === 0 ? { ...one, link: item.path } : one,
+      ),
       ...(h > 0
         ? [box({ x: x + 0.12 * w, y, w: 0.76 * w, h }, item.colour, Math.min(3, h / 2), item.isMissing)]
         : []),

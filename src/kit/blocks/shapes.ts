@@ -31,7 +31,9 @@ export interface TextStyle {
   readonly role: 'title' | 'text' | 'number' | 'decoration';
 }
 
-export type TextShape = Area & TextStyle & { readonly kind: 'text'; readonly text: string };
+/** Only an SVG keeps `link`. */
+export type TextShape = Area &
+  TextStyle & { readonly kind: 'text'; readonly text: string; readonly link?: string | undefined };
 
 export interface ImageShape extends Area {
   readonly kind: 'image';

@@ -20,7 +20,11 @@ function textElements(shape: TextShape): Xml[] {
 }
 
 function elements(shape: Shape): Xml[] {
-  if (shape.kind === 'text') return textElements(shape);
+  // A file is opened away from the site, where a path leads nowhere.
+  if (shape.kind === 'text')
+    return shape.link?.startsWith('http')
+      ? [xml('a', { href: shape.link }, textElements(shape))]
+      : textElements(shape);
   const area = {
     x: rounded(shape.x),
     y: rounded(shape.y),

@@ -1,10 +1,11 @@
 // A block as HTML. Labels and values are text, so a drawing is its own alternative.
 import type { ComponentChildren, VNode } from 'preact';
 import { addressIn, type Lang } from '../base/i18n.ts';
-import type { Block, BlockContent, BlockOf, Cell, Item, Period, Row } from '../blocks/block.ts';
+import type { Block, BlockContent, BlockOf, Item, Row } from '../blocks/block.ts';
+import { timelineScale, yearsOf } from '../blocks/charts.ts';
 import { dotsOf, dotsText } from '../blocks/dots.ts';
+import { cellText, itemText, periodText } from '../blocks/text.ts';
 import { valueText } from '../blocks/value.ts';
-import { formatPartialDate } from '../dates/partial-date.ts';
 import { DataTable } from './data-table.tsx';
 
 interface DrawingProps<Content = BlockContent> {
@@ -32,7 +33,6 @@ interface ViewProps extends DrawingProps<Block> {
 const words = {
   source: { fr: 'Source et méthode', en: 'Source and method' },
   values: { fr: 'Les valeurs de l’image', en: 'The picture’s values' },
-  undated: { fr: 'dates à préciser', en: 'dates to be set' },
 } as const;
 
 const toneCount = 6;
@@ -126,15 +126,17 @@ function Figures(props: PropsOf<'figures'>): VNode {
     <ul class="block-figures" data-count={block.items.length}>
       {block.items.map((item, rank) => (
         <li key={rank} data-state={stateOf(item)}>
-          <strong>
-            {item.from && `${valueText(item.from, lang)}\u00a0→ `}
-            {valueText(item.value, lang)}
-          </strong>{' '}
-          <span>{linked(item.label, item.path, props)}</span> {item.note && <small>{item.note}</small>}
+          <strong>{itemText(item, lang)}</strong> <span>{linked(item.label, item.path, props)}</span>{' '}
+          {item.note && <small>{item.note}</small>}
         </li>
       ))}
     </ul>
   );
+}
+
+function shaded(shades: readonly number[]): string {
+  const [dark, medium] = shades.map((share) => `${(100 * share).toFixed(1)}%`);
+  return `linear-gradient(var(--towards), var(--part-dark) ${dark}, var(--stratum-3) 0 ${medium}, var(--part-light) 0)`;
 }
 
 /** The style sheet turns columns into bars, and puts labels above bars, where there are fewer than `--needs` rem. */
@@ -155,7 +157,11 @@ function Bars(props: PropsOf<'chart'>): VNode {
     <div class="block-chart" style={{ '--needs': Math.max(10, Math.round(needs)), '--text': longest(texts) }}>
       <ol class="block-bars" data-shape={shape}>
         {items.map((item, rank) => (
-          <li key={rank} data-state={stateOf(item)} style={sizes[rank] && { '--size': sizes[rank] }}>
+          <li
+            key={rank}
+            data-state={stateOf(item)}
+            style={sizes[rank] && { '--size': sizes[rank], '--fill': item.shades && shaded(item.shades) }}
+          >
             <span>
               {linked(item.label, item.path, props)} {item.note && <small>{item.note}</small>}
             </span>{' '}
@@ -239,14 +245,9 @@ function Parts(props: PropsOf<'chart'>): VNode {
 }
 
 function Table({ block: { head, rows, title = '' }, lang }: PropsOf<'table'>): VNode {
-  const isValue = (cell: Cell | undefined): boolean => typeof cell === 'object' && cell !== null;
   const columns = head.map((name, rank) => {
-    const num = rows.some(({ cells }) => isValue(cells[rank]));
-    const cell = ({ cells }: Row): string => {
-      const own = cells[rank] ?? '–';
-      return typeof own === 'string' ? own : valueText(own, lang, 'full');
-    };
-    return { head: name, num, text: !num, cell };
+    const num = rows.some(({ cells }) => cells[rank] instanceof Object);
+    return { head: name, num, text: !num, cell: ({ cells }: Row) => cellText(cells[rank] ?? null, lang) };
   });
   return (
     <DataTable<Row>
@@ -306,25 +307,12 @@ function Profiles(props: PropsOf<'profiles'>): VNode {
   );
 }
 
-/** In years: from the start of the first month to the end of the last. */
-function spanOf({ start, end }: Period): { readonly from: number; readonly to: number } | null {
-  if (!start || !end) return null;
-  const [startYear = 0, startMonth = 1] = start.split('-').map(Number);
-  const [endYear = 0, endMonth = 12] = end.split('-').map(Number);
-  return { from: startYear + (startMonth - 1) / 12, to: endYear + endMonth / 12 };
-}
-
-function Timeline({ block: { items }, lang }: PropsOf<'timeline'>): VNode {
-  const spans = items.map(spanOf);
-  const known = spans.filter((span) => span !== null);
-  const first = Math.floor(Math.min(...known.map(({ from }) => from)));
-  const count = Math.max(0, Math.ceil(Math.max(...known.map(({ to }) => to))) - first);
+function Timeline({ block, lang }: PropsOf<'timeline'>): VNode {
+  const { items } = block;
+  const { min: first, max } = timelineScale(block);
+  const count = max - first;
   const every = Math.ceil(count / 6);
   const share = (years: number): string => (years / count).toFixed(3);
-  const datesText = ({ start, end }: Period): string =>
-    start || end
-      ? `${formatPartialDate(start, lang)} – ${formatPartialDate(end, lang)}`
-      : words.undated[lang];
   return (
     <div class="block-chart">
       <ol class="block-timeline" style={{ '--count': count }}>
@@ -336,20 +324,20 @@ function Timeline({ block: { items }, lang }: PropsOf<'timeline'>): VNode {
           </span>
         </li>
         {items.map((item, rank) => {
-          const span = spans[rank];
+          const span = yearsOf(item);
           return (
             <li key={rank} data-tone={((item.tone ?? 0) + 1) % toneCount}>
               <strong>{item.label}</strong>{' '}
               {span ? (
                 <span
                   class="block-period"
-                  title={datesText(item)}
-                  style={{ '--from': share(span.from - first), '--size': share(span.to - span.from) }}
+                  title={periodText(item, lang)}
+                  style={{ '--from': share(span[0] - first), '--size': share(span[1] - span[0]) }}
                 >
-                  <span class="visually-hidden">{datesText(item)}</span>
+                  <span class="visually-hidden">{periodText(item, lang)}</span>
                 </span>
               ) : (
-                <small>{datesText(item)}</small>
+                <small>{periodText(item, lang)}</small>
               )}{' '}
               {item.value && <b>{valueText(item.value, lang)}</b>}
             </li>

@@ -72,7 +72,7 @@ export async function champions(
   finding: Finding | undefined,
 ): Promise<Highlight | null> {
   const { ctx } = visit;
-  const counted = Number(finding?.values['count']?.fr.replace(/\D/g, '') ?? 0);
+  const counted = finding?.champions?.count ?? 0;
   const count = Math.min(counted, countedMax) || (isOneRow ? companiesInRow : companiesShown);
   const stated = finding && { title: sentenceOf(finding, visit.lang), finding, isCut: counted > countedMax };
   const w = inLang(highlightWords, visit.lang);

@@ -23,7 +23,7 @@ story('a fund’s bar, chart and table agree, and only those who oversee it see 
     const page = (await anybody.get(path)).lacks(fundWords.waiting);
     assert.deepEqual(texts(page, '[aria-labelledby=paiements] tfoot td').slice(0, 3), bar(page).slice(0, 3));
     assert.equal(
-      texts(page, '.period-value').length,
+      texts(page, '.block-value').length,
       texts(page, '[aria-labelledby=paiements] tbody tr').length,
     );
   }

@@ -2,11 +2,11 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount, sumCents } from '#kit/base/money.ts';
-import { formatNumber } from '#kit/base/numbers.ts';
+import { exactValue } from '#kit/blocks/value.ts';
+import { BlockDrawing } from '#kit/ui/block.tsx';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Card } from '#kit/ui/record/card.tsx';
 import { fundingWords } from '../../core/messages.ts';
-import { partTones } from '../../ledger/money.component.tsx';
 import { moneyWords } from '../../ledger/money.messages.ts';
 import {
   type PartName,
@@ -23,9 +23,6 @@ interface Props {
   readonly schedule: PaymentSchedule;
 }
 
-/** In pixels. The chart has no `viewBox`, so its text keeps its size at any width. */
-const plot = { base: 140, height: 120, smallest: 2 } as const;
-
 function titleOf({ lang, schedule }: Props): string {
   return moneyWords[schedule.periods[0]?.quarter === null ? 'byYear' : 'byQuarter'][lang];
 }
@@ -35,72 +32,19 @@ function periodName({ year, quarter, gathers }: Period, lang: Lang): string {
   return [quarter && w.quarter(quarter), year, gathers && w[gathers]].filter(Boolean).join(' ');
 }
 
-interface ColumnProps {
-  readonly lang: Lang;
-  readonly period: Period;
-  /** In cents: the tallest column, and what 1 stands for. */
-  readonly most: number;
-  readonly unit: number;
-}
-
-function Column({ lang, period, most, unit }: ColumnProps): VNode {
-  const { year, quarter, gathers } = period;
-  const value = Number(sumParts(period)) / unit;
-  const boxes: VNode[] = [];
-  let top: number = plot.base;
-  for (const name of partNames.filter((one) => period[one] > 0n)) {
-    const height = Math.max(plot.smallest, Math.round((Number(period[name]) / most) * plot.height));
-    top -= height;
-    boxes.push(<rect key={name} data-tone={partTones[name]} x="12%" width="76%" y={top} height={height} />);
-  }
-  return (
-    <>
-      {boxes}
-      <text class="period-value" x="50%" y={top - 5}>
-        {formatNumber(value < 10 ? Number(value.toPrecision(2)) : Math.round(value), lang)}
-      </text>
-      {quarter && (
-        <text x="50%" y={plot.base + 16}>
-          {moneyWords.quarter[lang](quarter)}
-        </text>
-      )}
-      <text class="period-year" x="50%" y={plot.base + (quarter ? 31 : 16)}>
-        {gathers && (gathers === 'earlier' ? '≤' : '≥')}
-        {year}
-      </text>
-    </>
-  );
-}
-
 export function PaymentsChart({ tableHref, ...props }: Props & { readonly tableHref: string }): VNode | null {
   const { lang, schedule } = props;
   const { periods, undated, late } = schedule;
   if (periods.length === 0) return null;
   const w = inLang(moneyWords, lang);
-  const most = Math.max(...periods.map((one) => Number(sumParts(one))));
-  const [unit, unitName] = most >= 1e8 ? [1e8, w.millions] : most >= 1e5 ? [1e5, w.thousands] : [100, '€'];
-  const said = periods.map((one) => `${periodName(one, lang)}, ${formatAmount(sumParts(one), lang)}`);
-  const width = 100 / periods.length;
+  const items = periods.map((period) => {
+    const total = Number(sumParts(period));
+    const shades = [period.paid, period.paid + period.due].map((part) => Number(part) / (total || 1));
+    return { label: periodName(period, lang), value: exactValue(total, 'cents'), shades };
+  });
   return (
-    <Card title={titleOf(props) + w.inUnit(unitName)} link={{ href: tableHref, label: w.seeTable }}>
-      <svg
-        class="parts period-columns"
-        data-crowded={periods.length > 8 ? '' : undefined}
-        height={plot.base + (periods[0]?.quarter ? 36 : 20)}
-        role="img"
-        aria-label={said.join('. ')}
-      >
-        {periods.map((period, rank) => (
-          <svg
-            key={rank}
-            x={`${(rank * width).toFixed(2)}%`}
-            width={`${width.toFixed(2)}%`}
-            aria-hidden="true"
-          >
-            <Column lang={lang} period={period} most={most} unit={unit} />
-          </svg>
-        ))}
-      </svg>
+    <Card title={titleOf(props)} link={{ href: tableHref, label: w.seeTable }}>
+      <BlockDrawing block={{ kind: 'chart', shape: 'columns', items }} lang={lang} />
       {late > 0n && <p class="field-hint">{w.late(formatAmount(late, lang))}</p>}
       {undated > 0n && <p class="field-hint">{w.notDrawn(formatAmount(undated, lang))}</p>}
     </Card>

@@ -15,9 +15,9 @@ import { overviewWords } from './overview.messages.ts';
 const sentence = 'Toute la chaîne, de la recherche aux usages';
 
 function championsOn({ root }: SeenPage): { name: string; funds: string }[] {
-  return root.querySelectorAll('.dossier-overview .answer-champions li').map((one) => ({
+  return root.querySelectorAll('.dossier-overview .block-profiles li').map((one) => ({
     name: one.querySelector('strong')?.text ?? '',
-    funds: one.querySelector('b')?.text ?? '',
+    funds: one.querySelector('dd')?.text ?? '',
   }));
 }
 

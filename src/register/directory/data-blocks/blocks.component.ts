@@ -2,6 +2,7 @@
 
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { exactValue } from '#kit/blocks/value.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { scopedPath } from '#kit/context/scope.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -18,7 +19,7 @@ import type { Indicator } from '#register/actors/model/indicator.rules.ts';
 import { localActors } from '#register/actors/model/local-filter.rules.ts';
 import { localRows } from '#register/actors/places/local-rows.queries.ts';
 import { mapPicture } from '#register/observatory/charts/map-picture.component.tsx';
-import { type Chart, dashboardCharts } from '#register/observatory/dashboards/charts.component.tsx';
+import { type Chart, dashboardCharts } from '#register/observatory/dashboards/charts.component.ts';
 import { readBoard } from '#register/observatory/dashboards/dashboard.queries.ts';
 import { keyTotals } from '#register/observatory/dashboards/key-totals.queries.ts';
 import { leadingLines } from '#register/observatory/dashboards/leading.queries.ts';
@@ -42,6 +43,7 @@ import {
   type BlockTexts,
   type DirectoryBlock,
   findingPrefix,
+  storedItem,
 } from './rules.ts';
 
 const sourcesMax = 4;
@@ -57,7 +59,7 @@ export async function directoryBlockChoices(reader: Ctx, lang: Lang): Promise<Bl
     // Their own title says what they show.
     ...(['landscape', 'links'] as const).map((id) => ({ id, label: blockWords[id][lang], caption: '' })),
     ...charts
-      .filter((chart) => chart.values().length > 1)
+      .filter((chart) => chart.items.length + (chart.apart?.length ?? 0) > 1)
       .map((chart) => ({ id: chartId(chart), label: chartTitle(chart, lang) })),
     ...(await observatoryChoices(ctx, lang)),
     ...(await findingChoices(ctx, lang)),
@@ -100,7 +102,7 @@ function blockOf(
 }
 
 function countItem(label: string, count: number, lang: Lang): BlockItem {
-  return { label, text: formatNumber(count, lang), value: count, note: '' };
+  return storedItem({ label, value: exactValue(count, 'number') }, lang);
 }
 
 function valueText(text: string, isMinimum: boolean | undefined, lang: Lang): string {
@@ -177,7 +179,7 @@ async function mapBlock(ctx: Ctx, measured: DirectoryMeasure): Promise<Directory
         ...largest,
         countItem(w.otherTowns, others, lang),
         countItem(w.unknownTown, all - towns.length, lang),
-      ].filter(({ text }) => text !== '0'),
+      ].filter(({ value }) => value !== 0),
       definition: `${territoryWords.companiesDefinition[lang]} ${coverage}`,
     };
   };
@@ -237,15 +239,18 @@ async function chartBlock(ctx: Ctx, measured: DirectoryMeasure, id: string): Pro
   const totals = (await figureTotals(ctx, localActors)).filter((one) => one.code === fr.indicator?.code);
   const texts = (lang: Lang): OwnTexts => {
     const chart = { fr, en }[lang];
-    const values = chart
-      .values()
-      .map(({ isMinimum, ...one }) => ({ ...one, text: valueText(one.text, isMinimum, lang) }));
+    const values = chart.items.map(({ label, value, coverage: note = '', isMinimum, isPartial = false }) => {
+      const bounded =
+        isMinimum && value.precision === 'exact' ? { ...value, precision: 'atLeast' as const } : value;
+      return { ...storedItem({ label, value: bounded, note }, lang), isPartial };
+    });
+    const apart = (chart.apart ?? []).map((one) => ({ ...storedItem(one, lang), value: null }));
     const claim = chartClaim(chart, values, lang);
     return {
       title: chartTitle(chart, lang),
       ...(claim && { claim }),
       ...(!chart.indicator && !chart.hasUsualNote && { caveat: sentence(chart.note) }),
-      items: values.map(({ isPartial, ...item }) => item),
+      items: [...values.map(({ isPartial, ...item }) => item), ...apart],
       definition: chart.indicator
         ? definitionOf(chart.indicator, lang)
         : blockWords.organisationsDefinition[lang],
@@ -258,7 +263,7 @@ async function chartBlock(ctx: Ctx, measured: DirectoryMeasure, id: string): Pro
     texts,
     fr.isGrouping ? blockWords.withClosed : undefined,
   );
-  return block && { ...block, shape: fr.indicator || fr.key === 'creations' ? 'columns' : 'bars' };
+  return block && { ...block, shape: fr.shape };
 }
 
 /** A block of outcomes names its first year, which then stays the same as time passes. */

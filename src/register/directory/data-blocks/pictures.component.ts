@@ -1,6 +1,6 @@
 // The landscape and the links of the territory, as a picture for a document and as plain values.
 import type { Lang } from '#kit/base/i18n.ts';
-import { formatNumber } from '#kit/base/numbers.ts';
+import { exactValue } from '#kit/blocks/value.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { bareSvg } from '#kit/http/svg-file.tsx';
@@ -20,7 +20,7 @@ import {
   landscapeTitle,
 } from '#register/observatory/charts/posters/landscape.component.tsx';
 import type { CanvasSize } from '#register/observatory/charts/posters/names.component.tsx';
-import type { BlockItem } from './rules.ts';
+import { type BlockItem, storedItem } from './rules.ts';
 
 export type PictureId = 'landscape' | 'links';
 
@@ -35,7 +35,7 @@ const namesMax = 6;
 
 function item(label: string, count: number, names: readonly string[], lang: Lang): BlockItem {
   const note = names.slice(0, namesMax).join(', ') + (count > namesMax ? '…' : '');
-  return { label, text: formatNumber(count, lang), value: count, note };
+  return storedItem({ label, value: exactValue(count, 'number'), note }, lang);
 }
 
 /** Of the organisations that are in the territory. Null where there is nothing to draw. */

@@ -80,7 +80,7 @@ story('both are sections of a page of the site, and pictures of a filed dossier'
   await fileRehearsal(world);
   const pictures = async () =>
     (await lead.get(`${rehearsalFile}/depots/1`)).root
-      .querySelectorAll('.answer-map img')
+      .querySelectorAll('.block-picture img')
       .map((one) => one.getAttribute('src'));
   const filed = await pictures();
   assert.match(

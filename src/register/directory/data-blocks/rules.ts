@@ -1,6 +1,9 @@
 // A part of a territory's public data as plain values, which a document can keep.
-import type { Unit, Value } from '#kit/blocks/value.ts';
+import type { Lang } from '#kit/base/i18n.ts';
+import type { Item } from '#kit/blocks/block.ts';
+import { type Unit, type Value, valueText } from '#kit/blocks/value.ts';
 
+/** An `Item` as it is stored, and as `dossier.json` gives it. */
 export interface BlockItem {
   readonly label: string;
   /** The value as it is printed. */
@@ -63,3 +66,8 @@ export interface BlockChoice {
 
 /** Starts the id of a finding's block. Its key follows. */
 export const findingPrefix = 'finding-';
+
+export function storedItem({ label, value, note = '' }: Item, lang: Lang): BlockItem {
+  const item = { label, text: valueText(value, lang), value: value.amount, note };
+  return value.precision === 'stored' ? item : { ...item, unit: value.unit, precision: value.precision };
+}

@@ -1,6 +1,7 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatShortAmount, sumCents } from '#kit/base/money.ts';
 import { formatNumber, formatShare } from '#kit/base/numbers.ts';
+import { exactValue, type Value } from '#kit/blocks/value.ts';
 import { earliestDay } from '#kit/dates/partial-date.ts';
 import { incompleteYears, type YearlyValues } from '#register/actors/figures/coverage.rules.ts';
 import {
@@ -142,7 +143,7 @@ export interface YearTotal {
   readonly companies: number;
   /** Those of the year, including undisclosed amounts, which count in no total. */
   readonly facts: readonly CompanyFact[];
-  /** Set on an incomplete year: its total with the missing companies at their last value. It is drawn, never quoted. */
+  /** Set on an incomplete year: its total with the missing companies at their last value. It is never quoted. */
   readonly expected?: bigint | undefined;
 }
 
@@ -192,4 +193,11 @@ export function yearTotals(
 export function yearText(type: HeadlineType, { total, facts }: YearTotal, lang: Lang): string | null {
   if (total === null) return null;
   return `${facts.some(lacksAmount) ? '≥\u00a0' : ''}${quantityText(type, total, lang)}`;
+}
+
+export function yearValue(type: HeadlineType, { total, facts, expected }: YearTotal): Value {
+  const unit = type === 'headcount' ? 'number' : 'cents';
+  if (total === null) return exactValue(null, unit);
+  const isMinimum = expected !== undefined || facts.some(lacksAmount);
+  return { amount: Number(total), unit, precision: isMinimum ? 'atLeast' : 'exact' };
 }

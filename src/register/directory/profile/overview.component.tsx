@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { BlockView } from '#kit/ui/block.tsx';
 import { FigureRow } from '#kit/ui/record/figure-row.tsx';
 import { fieldsInOrder, kindText, summaryIn } from '#register/actors/actors/display.rules.ts';
 import { editWords } from '#register/actors/actors/editing.messages.ts';
@@ -27,7 +28,7 @@ import type { TeamRecord } from '../panel/record.component.ts';
 import { headlineTypes, yearTotals } from './company-figures.rules.ts';
 import type { KeyFigure } from './key-figures.rules.ts';
 import { overviewWords } from './messages.ts';
-import { YearChart } from './year-chart.component.tsx';
+import { yearChart } from './year-chart.rules.ts';
 
 interface OverviewProps {
   readonly visit: Visit;
@@ -193,11 +194,9 @@ export function CompanyCharts({
     .filter(({ years }) => years.filter((one) => one.total !== null).length > 1);
   if (series.length === 0) return null;
   return (
-    <div class="year-charts">
+    <div class="block-cards">
       {series.map(({ type, years }) => (
-        <div key={type}>
-          <YearChart lang={lang} type={type} years={years} />
-        </div>
+        <BlockView key={type} block={yearChart(type, years, lang)} lang={lang} isCard />
       ))}
     </div>
   );

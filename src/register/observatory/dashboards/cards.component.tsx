@@ -17,9 +17,9 @@ import { unitAfter } from '#register/actors/model/figure.rules.ts';
 import { addressOf } from '#register/actors/model/filters.rules.ts';
 import { figureKinds, periodSaid } from '#register/actors/model/indicator.rules.ts';
 import { addressWith, picturePaths } from '#register/actors/model/pictures.rules.ts';
+import { behindAddress } from './charts.component.ts';
 import { countedWords } from './counted.messages.ts';
 import { type Board, coverageBase, fundsYear, totalOf } from './dashboard.queries.ts';
-import { behindAddress } from './drawing.component.tsx';
 import { dashboardWords } from './messages.ts';
 import { countedCompaniesPath } from './request.rules.ts';
 

@@ -1,9 +1,13 @@
 import type { VNode } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { blockGrid } from '#kit/blocks/grid.ts';
+import { shapesMarkup } from '#kit/blocks/svg.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { BlockView } from '#kit/ui/block.tsx';
 import { addressWith, picturePaths } from '#register/actors/model/pictures.rules.ts';
+import type { Sketch } from '../charts/drawing.component.tsx';
 import { lookingWords } from '../charts/messages.ts';
-import { type Chart, chartSketch, chartWidth } from './charts.component.tsx';
+import { type Chart, dashboardBlock } from './charts.component.ts';
 import type { Board } from './dashboard.queries.ts';
 import { dashboardWords } from './messages.ts';
 
@@ -18,7 +22,7 @@ export const chartParameter = 'graphique';
 /** Each chart with its own downloads. */
 export function ChartList({ visit, board, charts }: Props): VNode | null {
   if (charts.length === 0) return null;
-  const { download, chartOf } = inLang(dashboardWords, visit.lang);
+  const { download } = inLang(dashboardWords, visit.lang);
   const failed = lookingWords.pngFailed[visit.lang];
   return (
     <div class="chart-list">
@@ -30,10 +34,14 @@ export function ChartList({ visit, board, charts }: Props): VNode | null {
           ]),
         );
         return (
-          <div key={chart.key}>
-            <section class="picture-frame" aria-label={chartOf(chart.title)} tabindex={0}>
-              {chartSketch(chart, chartWidth).node}
-            </section>
+          <BlockView
+            key={chart.key}
+            block={dashboardBlock(chart, visit.lang)}
+            lang={visit.lang}
+            level={2}
+            href={(path) => path}
+            isCard
+          >
             <p class="no-print">
               {download}
               <span hidden>
@@ -53,9 +61,28 @@ export function ChartList({ visit, board, charts }: Props): VNode | null {
                 SVG
               </a>
             </p>
-          </div>
+          </BlockView>
         );
       })}
     </div>
   );
+}
+
+/** The charts as one picture for a file, two in a row. */
+export function chartsSketch(charts: readonly Chart[], lang: Lang): Sketch {
+  // With its margins and its sources, the file of one chart has about the shape of a slide.
+  const width = charts.length === 1 ? 760 : 1280;
+  const { height, shapes } = blockGrid(
+    charts.map((one) => dashboardBlock(one, lang)),
+    width,
+    2,
+    { lang, size: 12 },
+  );
+  const node = (
+    <svg
+      aria-label={dashboardWords.caption[lang]}
+      dangerouslySetInnerHTML={{ __html: shapesMarkup(shapes) }}
+    />
+  );
+  return { width, height: Math.ceil(height), node };
 }

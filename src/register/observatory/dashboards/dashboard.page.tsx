@@ -21,8 +21,8 @@ import { PictureBody } from '../charts/frame.component.tsx';
 import { lookingWords } from '../charts/messages.ts';
 import { drawTimeline } from '../charts/timeline.page.tsx';
 import { DashboardCards, scopeName, TerritoryCards } from './cards.component.tsx';
-import { ChartList, chartParameter } from './chart-list.component.tsx';
-import { type Chart, chartSketch, dashboardCharts, dashboardSketch } from './charts.component.tsx';
+import { ChartList, chartParameter, chartsSketch } from './chart-list.component.tsx';
+import { behindAddress, type Chart, dashboardCharts } from './charts.component.ts';
 import {
   type Board,
   type BoardNotice,
@@ -41,7 +41,6 @@ import {
   usesLayers,
   withOwnTerms,
 } from './dashboard.rules.ts';
-import { behindAddress } from './drawing.component.tsx';
 import { DashboardForm } from './form.component.tsx';
 import { FundingTables } from './funding.component.tsx';
 import { hasPublicRounds, yearFunding } from './funding.queries.ts';
@@ -350,7 +349,8 @@ export async function drawDashboard(visit: Visit, filters: ActorFilters, href: H
     visit.path === picturePaths.dashboard && timelineSection(visit, board),
   ]);
   const charts = dashboardCharts({ board, leading, lang, href });
-  const chartKey = visit.path.endsWith('.svg') ? visit.url.searchParams.get(chartParameter) : null;
+  const isFile = visit.path.endsWith('.svg');
+  const chartKey = isFile ? visit.url.searchParams.get(chartParameter) : null;
   const yearCards = <DashboardCards visit={visit} board={board} />;
   return {
     title: lookingWords.dashboardTitle[lang],
@@ -375,7 +375,9 @@ export async function drawDashboard(visit: Visit, filters: ActorFilters, href: H
       formatNumber(board.numbers.total, lang),
       board.perimeter.name[lang],
     ),
-    sketch: dashboardSketch(charts, lang),
+    // A page only asks whether there is one.
+    sketch:
+      charts.length === 0 ? null : isFile ? chartsSketch(charts, lang) : { width: 0, height: 0, node: <g /> },
     facts: factsOf(board, visit),
     legend: null,
     body: (
@@ -407,8 +409,6 @@ export async function drawDashboard(visit: Visit, filters: ActorFilters, href: H
   };
 }
 
-/** With its margins and its sources, the file has about the shape of a slide. */
-const slideWidth = 760;
 const sourcesMax = 3;
 
 function chartAlone(
@@ -426,7 +426,7 @@ function chartAlone(
     title: site.identity.name,
     fileName: chart.key,
     said: w.bar(w.within, scopeName(board)[lang]),
-    sketch: chartSketch(chart, slideWidth),
+    sketch: chartsSketch([chart], lang),
     facts: [
       ...(indicator ? [`${indicator.definition[lang]} ${w.columnNote}`] : []),
       `${w.bar(w.sources, sources.join(' ; ') || w.ownSource)}.`,

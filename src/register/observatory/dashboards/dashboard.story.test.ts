@@ -76,14 +76,14 @@ story(
 story('every number leads to a list of as many', async (world) => {
   const visitor = world.visitor();
   const page = await visitor.get(`/acteurs/tableau?perimetre=${metropole}&annee=2013`);
-  const links = page.root.querySelectorAll('.picture a');
-  assert.ok(links.length > 40);
+  const links = page.root.querySelectorAll('.block-bars a');
+  assert.ok(links.length > 30);
   let lists = 0;
   for (const link of links) {
     const href = (link.getAttribute('href') ?? '').replaceAll('&amp;', '&');
     if (!href.startsWith('/acteurs?') || lists > 12) continue;
     lists += 1;
-    const number = Number(link.querySelectorAll('text').at(-1)?.text);
+    const number = Number(link.closest('li').querySelector('.block-value').text);
     const list = await visitor.get(href);
     assert.equal(
       Number(/\d+/.exec(list.root.querySelector('.results-count')?.text ?? '')?.[0]),
@@ -146,7 +146,7 @@ story('each chart downloads alone, with the territory and its source', async (wo
     const file = await visitor.raw(chart.querySelector('p > a').getAttribute('href'));
     const svg = parseHtml(await file.text());
     const links = (root) =>
-      root.querySelectorAll('svg a').map((one) => one.getAttribute('href').split('/acteurs')[1]);
+      root.querySelectorAll('svg a, li a').map((one) => one.getAttribute('href').split('/acteurs')[1]);
     assert.deepEqual(links(svg), links(chart));
     assert.equal(svg.querySelector('.p-title').text, 'Digital Grenoble');
     assert.match(svg.text, new RegExp(`Grenoble-Alpes-Métropole.*${dashboardWords.sources.fr}`));

@@ -22,7 +22,6 @@ export const dashboardWords = {
   },
   yearTitle: { fr: (year: number) => `En ${year}`, en: (year: number) => `In ${year}` },
   download: { fr: 'Télécharger :', en: 'Download:' },
-  chartOf: { fr: (title: string) => `Graphique : ${title}`, en: (title: string) => `Chart: ${title}` },
   notKnownYet: { fr: 'Non connu :', en: 'Not known:' },
   listed: { fr: 'Organisations listées', en: 'Organisations listed' },
   listedDefinition: {

@@ -96,6 +96,7 @@ export function championsFinding(
     en: ` The champions are those of “${selection.en}” for which this figure is public.`,
   };
   const othersLabel = { fr: `${otherCount.fr} autres`, en: `${otherCount.en} others` };
+  const hasStatedTotal = companies.some((one) => one.isStated);
   const coverage = {
     fr: `Chiffre connu pour ${withFigure.fr} entreprises sur ${all.fr}.`,
     en: `Known for ${withFigure.en} companies out of ${all.en}.`,
@@ -123,12 +124,13 @@ export function championsFinding(
         largestPartCaveat([...own, ...others], sum) ??
           largestPartCaveat(own, { fr: `de ces ${amount.fr}`, en: `these ${amount.en}` }),
         known < companies.length && coverage,
-        companies.some((one) => one.isStated) && statedTotalCaveat,
+        hasStatedTotal && statedTotalCaveat,
       ),
       note: directoryNote(
         counted,
         inBoth((lang) => definition[lang] + (chosen?.[lang] ?? '')),
       ),
+      champions: { count: own.length, hasStatedTotal },
       isPublishable: true,
       strength: (selection ? 35 : 15) + Math.round(20 * share),
     },

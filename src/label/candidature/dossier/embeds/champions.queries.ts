@@ -66,6 +66,7 @@ function sourcesOf(champions: readonly Champion[]): string[] {
 async function readLeaders(
   reader: Ctx,
   most: number,
+  isExplained = false,
 ): Promise<{ block: AnswerBlock; hasChampions: boolean } | null> {
   const ctx = { ...reader, seesTeamOnly: false };
   const day = civilDay(ctx.now());
@@ -85,7 +86,7 @@ async function readLeaders(
     title: (hasChampions ? w.title : w.funded)[lang],
     ...(hasChampions && { claim: w.claim[lang](companies.length) }),
     caption: [isCut && w.first[lang](champions.length), isRanked && w.order[lang]].filter(Boolean).join(', '),
-    caveat: statedCaveat(champions, lang),
+    caveat: statedCaveat(champions, lang, isExplained),
     items: champions.map((one) => itemOf(one, sectors, lang)),
     definition: `${(hasChampions ? w.selected : w.listed)[lang]} ${w.method[lang]}`,
     perimeter: cohort?.owner.name ?? perimeter[lang],
@@ -99,8 +100,8 @@ async function readLeaders(
 }
 
 export const leadersBlock: typeof readLeaders = cached({
-  key: (ctx: Ctx & { places?: unknown }, most: number) =>
-    JSON.stringify([ctx.territory?.id, ctx.places, civilDay(ctx.now()), most]),
+  key: (ctx: Ctx & { places?: unknown }, most: number, isExplained?: boolean) =>
+    JSON.stringify([ctx.territory?.id, ctx.places, civilDay(ctx.now()), most, isExplained]),
   load: readLeaders,
 });
 

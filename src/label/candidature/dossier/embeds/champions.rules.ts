@@ -14,13 +14,15 @@ export function championFigures(
   });
 }
 
-/** Empty unless a source stated the total of one of them. */
-export function statedCaveat(champions: readonly Champion[], lang: Lang): string {
+/** Empty unless a source stated the total of one of them. `isExplained` leaves out what a finding beside them already says. */
+export function statedCaveat(champions: readonly Champion[], lang: Lang, isExplained = false): string {
   if (!champions.some(({ headlines }) => headlines.round.stated)) return '';
   const named = champions
     .filter(({ headlines }) => headlines.round.aidCents)
     .map(({ name, headlines }) => `${name} (${aidNote(headlines.round, lang)})`);
-  return [statedTotalCaveat[lang], named.length > 0 && `${named.join(', ')}.`].filter(Boolean).join(' ');
+  return [!isExplained && statedTotalCaveat[lang], named.length > 0 && `${named.join(', ')}.`]
+    .filter(Boolean)
+    .join(' ');
 }
 
 /** A finding on the same funds may give it already. */

@@ -34,7 +34,7 @@ const table = 'Filière\tEntreprises\tEmplois\nLogiciel\t12\t450\nÉnergie\t\t21
 const metropolis = '200040715';
 const cells = ['Logiciel', '12', '450', 'Énergie', '', '210'];
 const stored = (world) => storedRow(world, 'label.answer', { question: 'directeur' });
-const figuresOn = (page) => page.root.querySelectorAll('.answer-figures strong').map((one) => one.text);
+const figuresOn = (page) => page.root.querySelectorAll('.block-figures strong').map((one) => one.text);
 
 story(
   'without scripts, a table, a picture, data and a cover reach the filed page and both files',
@@ -82,7 +82,7 @@ story('a block follows public figures in the draft, and is frozen at filing', as
   const lead = await world.enter('mandate/territory-lead');
   await writeAnswer(lead, file, 'directeur', '![](block:chart-emplois-salaries)');
   await fileRehearsal(world);
-  const barsOn = (page) => page.root.querySelectorAll('.answer-bars strong').map((one) => one.text);
+  const barsOn = (page) => page.root.querySelectorAll('.block-value').map((one) => one.text);
   const now = async () => barsOn(await lead.get(`${file}/dossier/blocs/chart-emplois-salaries`));
   const before = await now();
   const staff = { date: '2026', value: '444' };
@@ -98,7 +98,10 @@ story(
   async (world) => {
     const lead = await world.enter('mandate/territory-lead');
     const { root } = await lead.get(`${file}/dossier/blocs/chart-creations`);
-    const counts = root.querySelectorAll('.answer-bars strong').map((one) => Number(one.text));
+    const counts = [
+      ...root.querySelectorAll('.block-value').map((one) => one.text),
+      ...root.querySelector('.block-caveat').text.match(/(?<=:\s)\d+/g),
+    ].map(Number);
     const undated = counts.pop();
     const total = counts.reduce((sum, one) => sum + one, 0);
     const actors = await storedRows(world, 'register.actor', { state: 'listed', visibility: 'public' });
@@ -106,13 +109,8 @@ story(
     const inside = actors.filter((one) => one.commune_code === null || communes.has(one.commune_code));
     assert.equal(total, inside.filter((one) => one.active_from !== null).length);
     assert.equal(undated, inside.length - total);
-    const drawn = root.querySelectorAll('.answer-bars li:not([data-apart])');
-    assert.ok(drawn.every((line) => line.querySelector('rect')));
-    assert.equal(root.querySelector('.answer-bars [data-apart] ~ li rect'), null);
-    for (const line of root.querySelectorAll('.answer-bars li')) {
-      const width = line.querySelector('rect')?.getAttribute('width');
-      assert.equal(width === '0.0%', line.querySelector('strong')?.text === '0', line.text);
-    }
+    for (const line of root.querySelectorAll('.block-bars li'))
+      assert.equal(line.hasAttribute('style'), line.querySelector('.block-value').text !== '0', line.text);
   },
 );
 

@@ -8,11 +8,11 @@ import type { AnswerBlock } from '../../../model/rich-answer.rules.ts';
 import type { Candidature } from '../../candidatures/queries.ts';
 import { directoryReader } from '../figures/counts.queries.ts';
 import { leadersBlock } from './champions.queries.ts';
-import { withCaveat } from './champions.rules.ts';
 import { brandingAmong, readAssets } from './queries.ts';
 import { findBlock } from './resolve.queries.ts';
 
-const [findingsMax, championsMax] = [3, 6];
+const findingsMax = 3;
+const championsMax = 6;
 
 /** The champions with the finding on their share of the funds, whose note follows theirs. It is their title if all those that it counts are shown. */
 function withShare(champions: AnswerBlock, share: AnswerBlock, isTitle: boolean): AnswerBlock {
@@ -21,10 +21,7 @@ function withShare(champions: AnswerBlock, share: AnswerBlock, isTitle: boolean)
     return {
       ...own,
       ...(isTitle && { claim: title }),
-      caveat: withCaveat(
-        [!isTitle && `${title}.`, `${caption}.`, caveat].filter(Boolean).join(' '),
-        own.caveat ?? '',
-      ),
+      caveat: [!isTitle && `${title}.`, `${caption}.`, caveat, own.caveat].filter(Boolean).join(' '),
       definition: `${own.definition} ${definition}`,
       perimeter,
     };
@@ -42,12 +39,12 @@ export async function readOverview(reader: Ctx, dossier: Pick<Candidature, 'id'>
   const ctx = await directoryReader({ ...reader, seesTeamOnly: false }, dossier.id);
   if (!ctx) return [];
   const all = await keptFindings(ctx);
-  const counted = all.find(({ key }) => key === 'champions-funds')?.values['count']?.fr;
+  const counted = all.find(({ key }) => key === 'champions-funds')?.champions;
   const kept = all.map((finding) => ({
     ...findingChart(finding, civilDay(ctx.now())),
     id: findingPrefix + finding.key,
   }));
-  const leaders = await leadersBlock(ctx, championsMax);
+  const leaders = await leadersBlock(ctx, championsMax, counted?.hasStatedTotal);
   const share = leaders ? kept.find(({ id }) => id === `${findingPrefix}champions-funds`) : undefined;
   const findings = kept.filter((one) => one !== share).slice(0, findingsMax);
   const counts = findings.length < findingsMax ? await findBlock(ctx, dossier, [], 'figures') : null;
@@ -55,7 +52,7 @@ export async function readOverview(reader: Ctx, dossier: Pick<Candidature, 'id'>
     ...(counts ? [counts] : []),
     ...findings,
     ...(leaders
-      ? [share ? withShare(leaders.block, share, Number(counted) <= championsMax) : leaders.block]
+      ? [share ? withShare(leaders.block, share, (counted?.count ?? 0) <= championsMax) : leaders.block]
       : []),
   ];
 }

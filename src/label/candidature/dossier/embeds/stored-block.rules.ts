@@ -18,10 +18,13 @@ interface Options {
   readonly colour?: string | null | undefined;
 }
 
-function itemOf({ label, text, value, unit, note, isHighlighted, path }: StoredItem): Item {
+function itemOf({ label, text, value, unit, precision, note, isHighlighted, path }: StoredItem): Item {
   return {
     label,
-    value: { precision: 'stored', amount: value, unit: unit ?? null, text },
+    value:
+      precision === 'unknown' && unit
+        ? { precision, amount: null, unit }
+        : { precision: 'stored', amount: value, unit: unit ?? null, text },
     ...(note && { note }),
     ...(isHighlighted && { isHighlighted }),
     ...(path && { path }),

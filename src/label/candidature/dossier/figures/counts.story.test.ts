@@ -70,7 +70,7 @@ onPeople('a dossier, its PDF and its public page give one count of jobs, as a fl
 
   await recordFiling(lead, dossier);
   assert.ok(
-    textsOn(await lead.get(`${dossier}/depots/1`), '.answer-figures strong').includes(`${atLeast} 440`),
+    textsOn(await lead.get(`${dossier}/depots/1`), '.block-figures strong').includes(`${atLeast} 440`),
   );
   const printed = pdfText(await lead.download(`${dossier}/depots/1/dossier.pdf`));
   assert.deepEqual([...new Set(printed.match(/\S+ \S+ [45]40\b/g))], [`${atLeast} 440`]);

@@ -55,6 +55,8 @@ export interface Finding {
   /** What changes the meaning of the figure, such as one company making most of a sum. It is always shown with it. */
   readonly caveat: Said | null;
   readonly note: FindingNote;
+  /** For a share of the champions: how many it counts, and whether its caveat says that a source stated some totals. */
+  readonly champions?: { readonly count: number; readonly hasStatedTotal: boolean };
   /** False if only the team may see it, as when its list is private. */
   readonly isPublishable: boolean;
   /** If it cannot be published all the same, it counts a hidden amount. */
