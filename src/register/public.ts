@@ -401,7 +401,6 @@ export {
 export {
   datedSource,
   findingBlock,
-  findingUnit,
   itemsOf as findingItems,
   noteText,
   remarkText,

@@ -1,7 +1,7 @@
 // A number with its unit and its precision. It becomes text at the last step, and no code reads that text.
 import type { Lang } from '../base/i18n.ts';
-import { formatAmount, formatShortAmount, withUnit } from '../base/money.ts';
-import { formatNumber, roundedPercent } from '../base/numbers.ts';
+import { formatAmount, formatShortAmount } from '../base/money.ts';
+import { formatNumber, formatShare, roundedPercent } from '../base/numbers.ts';
 
 /** A share is between 0 and 1. */
 export type Unit = 'cents' | 'share' | 'number';
@@ -46,7 +46,7 @@ function numberText({ amount, unit, decimals, suffix }: Measured, lang: Lang, st
     const cents = BigInt(Math.round(amount));
     return style === 'short' ? formatShortAmount(cents, lang) : formatAmount(cents, lang);
   }
-  if (unit === 'share') return withUnit(formatNumber(roundedPercent(amount, decimals ?? 0), lang), '%', lang);
+  if (unit === 'share') return formatShare(100 * roundedPercent(amount, decimals ?? 0), lang);
   const number = formatNumber(amount, lang, decimals ?? 2);
   return suffix ? `${number}\u00a0${suffix}` : number;
 }

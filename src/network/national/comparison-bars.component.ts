@@ -1,18 +1,14 @@
 // The territories' companies, jobs and funds as bars, in all and per inhabitant.
-import type { Lang } from '#kit/base/i18n.ts';
-import { formatAmount } from '#kit/base/money.ts';
-import { formatNumber } from '#kit/base/numbers.ts';
-import { type Finding, inBoth, inhabitantsOf } from '#register/public.ts';
+import type { Value } from '#kit/blocks/value.ts';
+import { inBoth, inhabitantsOf, type ShownFinding } from '#register/public.ts';
 import { isRead, lacksPerimeter } from '../model/member.rules.ts';
-import { measureName, valueText, yearSpan } from '../model/messages.ts';
+import { measureName, yearSpan } from '../model/messages.ts';
 import type { Total } from '../model/summary.rules.ts';
 import { barWords } from './messages.ts';
 import type { Territory } from './network.rules.ts';
 
 const comparedMeasures = ['companies', 'jobs', 'raised'] as const;
 type Compared = (typeof comparedMeasures)[number];
-
-export type ComparisonBars = Pick<Finding, 'sentence' | 'values' | 'caption' | 'picture' | 'caveat' | 'note'>;
 
 /** A site's figures are for the perimeter that it publishes. A spreadsheet's are for the label's, or else for its carrier's. */
 function inhabitantsIn({ member, label }: Territory): number | null {
@@ -26,12 +22,12 @@ interface Bar {
   readonly value: number;
 }
 
-function barText({ total, value }: Bar, isRatio: boolean, lang: Lang): string {
-  const ratio = (): string =>
-    total.measure === 'raised'
-      ? formatAmount(BigInt(value < 100 ? Math.round(value) : Math.round(value / 100) * 100), lang)
-      : formatNumber(value, lang, value < 100 ? 1 : 0);
-  return (isRatio ? ratio() : valueText(total.measure, value, lang)) + (total.inBrackets ? '+' : '');
+/** An amount per inhabitant is rounded to the euro, unless it is less. */
+function barValue({ total, value }: Bar): Value {
+  const precision = total.inBrackets ? 'atLeast' : 'exact';
+  if (total.measure !== 'raised')
+    return { precision, amount: value, unit: 'number', decimals: value < 100 ? 1 : 0 };
+  return { precision, amount: value < 100 ? value : Math.round(value / 100) * 100, unit: 'cents' };
 }
 
 function barsOf(
@@ -39,7 +35,7 @@ function barsOf(
   measure: Compared,
   isRatio: boolean,
   { year, day }: { readonly year: number; readonly day: string },
-): ComparisonBars[] {
+): ShownFinding[] {
   const bars = territories
     .flatMap((territory): Bar | [] => {
       const total = territory.figures[measure];
@@ -55,8 +51,7 @@ function barsOf(
   const w = barWords;
   const items = bars.map((bar) => ({
     label: bar.territory.name,
-    value: bar.value,
-    text: inBoth((lang) => barText(bar, isRatio, lang)),
+    value: barValue(bar),
     isHighlighted: bar.value === bars[0]?.value,
   }));
   return [
@@ -83,11 +78,7 @@ function barsOf(
 }
 
 /** A figure that fewer than two territories have is left out. `year` is that of the funds raised. */
-export function comparisonBars(
-  territories: readonly Territory[],
-  year: number,
-  day: string,
-): ComparisonBars[] {
+export function comparisonBars(territories: readonly Territory[], year: number, day: string): ShownFinding[] {
   return [false, true].flatMap((isRatio) =>
     comparedMeasures.flatMap((measure) => barsOf(territories, measure, isRatio, { year, day })),
   );

@@ -1,5 +1,6 @@
+import { valueText } from '#kit/blocks/value.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { findingItems, findingUnit, keptFindings, remarkText, sentenceOf } from '#register/public.ts';
+import { findingItems, keptFindings, remarkText, sentenceOf } from '#register/public.ts';
 import { both, type Measure, noText } from '../core/rules.ts';
 import type { YearData } from './queries.ts';
 
@@ -14,9 +15,11 @@ export async function findingMeasures(ctx: Ctx, { year, today }: YearData): Prom
       display: {
         kind: 'chart',
         shape: finding.picture.kind,
-        bars: findingItems(finding.picture).map(({ path, ...bar }) => ({
+        bars: findingItems(finding.picture).map(({ path, value, ...bar }) => ({
           ...bar,
-          unit: findingUnit(finding.picture),
+          value: value.amount ?? 0,
+          unit: value.unit,
+          text: both((lang) => valueText(value, lang)),
         })),
       },
       basis: both((lang) => remarkText(finding, lang)),

@@ -44,7 +44,7 @@ export function shortDay(day: string): Said {
 }
 
 function labelOf(key: keyof typeof measureNames, display: Display): Said {
-  const isOne = display.kind === 'figure' && display.text?.fr === '1';
+  const isOne = display.kind === 'figure' && display.value === 1;
   return (isOne && singularNames[key]) || both((lang) => measureNames[key][lang][0]);
 }
 

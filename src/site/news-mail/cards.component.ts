@@ -2,6 +2,7 @@
 import { eventIn, findEventAt, picturePath, publicPlace, whenAndZone } from '#events/public.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { present } from '#kit/base/result.ts';
+import { valueText } from '#kit/blocks/value.ts';
 import { isOffered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { splitScope } from '#kit/context/scope.ts';
@@ -74,10 +75,10 @@ async function findingCard(ctx: Ctx, key: string): Promise<Content | null> {
   if (!finding) return null;
   const values = (lang: Lang): string =>
     findingItems(finding.picture)
-      .map(({ label, text }) =>
+      .map(({ label, value }) =>
         finding.picture.kind === 'steps'
-          ? `${text[lang]} ${label[lang]}`
-          : w.value[lang](label[lang], text[lang]),
+          ? `${valueText(value, lang)} ${label[lang]}`
+          : w.value[lang](label[lang], valueText(value, lang)),
       )
       .join(' · ');
   return {

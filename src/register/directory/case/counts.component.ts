@@ -1,5 +1,6 @@
 // Plain counts of the territory's companies. They claim nothing, and stand for its findings until the team keeps one.
 import type { Said } from '#kit/base/i18n.ts';
+import { exactValue } from '#kit/blocks/value.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { facetNames } from '#register/actors/actors/subdomains.queries.ts';
@@ -25,7 +26,7 @@ const periodsMax = 5;
 const sectorNames: Readonly<Record<string, Said>> = domains;
 
 const same = (text: string): Said => inBoth(() => text);
-const item = (label: Said, value: number): PictureItem => ({ label, value, text: numberText(value) });
+const item = (label: Said, value: number): PictureItem => ({ label, value: exactValue(value, 'number') });
 
 function largest(keys: readonly string[], labelOf: (key: string) => Said): PictureItem[] {
   const counts = new Map<string, number>();
@@ -54,10 +55,10 @@ function periods(years: readonly number[]): PictureItem[] {
       item(same(`${from}–${from + periodYears - 1}`), between(from, from + periodYears)),
     ),
   ];
-  const most = Math.max(...items.map((one) => one.value));
+  const most = Math.max(...items.map((one) => one.value.amount ?? 0));
   return items
-    .slice(items.findIndex((one) => one.value > 0))
-    .map((one) => ({ ...one, isHighlighted: one.value === most }));
+    .slice(items.findIndex((one) => one.value.amount !== 0))
+    .map((one) => ({ ...one, isHighlighted: one.value.amount === most }));
 }
 
 const countsOn = keptByArguments(async (ctx: Reader, day: string): Promise<ShownFinding[]> => {

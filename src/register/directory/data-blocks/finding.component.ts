@@ -9,14 +9,19 @@ import { type Finding, sentenceOf } from '#register/observatory/findings/model/f
 import {
   captionText,
   datedSource,
-  findingUnit,
-  itemsOf,
+  pictureContent,
   remarkText,
 } from '#register/observatory/findings/model/shown.rules.ts';
 import { findingSketch } from '#register/observatory/findings/model/sketch.component.tsx';
 import { proposedFindings } from '#register/observatory/findings/proposals.queries.ts';
 import { checkedFindings, keptFinding, keptFindings } from '#register/observatory/findings/queries.ts';
-import { type BlockChoice, type BlockTexts, type DirectoryBlock, findingPrefix } from './rules.ts';
+import {
+  type BlockChoice,
+  type BlockTexts,
+  type DirectoryBlock,
+  findingPrefix,
+  storedItem,
+} from './rules.ts';
 
 /** They have no caption, which would stay in the text with its figures once these have changed. */
 export async function findingChoices(ctx: Ctx, lang: Lang): Promise<BlockChoice[]> {
@@ -34,15 +39,7 @@ export function findingChart(finding: Finding, today: string): DirectoryBlock {
   const isDay = /^\d{4}-\d\d-\d\d$/.test(note.day);
   const texts = (lang: Lang): BlockTexts => ({
     title: sentenceOf(finding, lang),
-    items: itemsOf(picture).map((one) => ({
-      label: one.label[lang],
-      text: one.text[lang],
-      value: one.value,
-      unit: findingUnit(picture),
-      precision: 'exact',
-      note: one.note?.[lang] ?? '',
-      ...(one.isHighlighted && { isHighlighted: true }),
-    })),
+    items: pictureContent(picture, lang).items.map((one) => storedItem(one, lang)),
     caption: captionText(finding, lang),
     ...(finding.caveat && { caveat: finding.caveat[lang] }),
     remark: remarkText(finding, lang),

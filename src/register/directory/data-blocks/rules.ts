@@ -67,7 +67,13 @@ export interface BlockChoice {
 /** Starts the id of a finding's block. Its key follows. */
 export const findingPrefix = 'finding-';
 
-export function storedItem({ label, value, note = '' }: Item, lang: Lang): BlockItem {
-  const item = { label, text: valueText(value, lang), value: value.amount, note };
+export function storedItem({ label, value, note = '', isHighlighted }: Item, lang: Lang): BlockItem {
+  const item = {
+    label,
+    text: valueText(value, lang),
+    value: value.amount,
+    note,
+    ...(isHighlighted && { isHighlighted }),
+  };
   return value.precision === 'stored' ? item : { ...item, unit: value.unit, precision: value.precision };
 }

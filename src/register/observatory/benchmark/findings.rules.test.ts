@@ -140,7 +140,7 @@ test('a place that is partly inside the perimeter stays in the ranking, without 
   assert.match(sentenceOf(rank, 'en'), /^Taken as one, 2nd against 16 /);
   assert.match(rank.caveat.en, /Without the territory’s towns: Paris\./);
   assert.deepEqual(
-    rank.picture.items.map(({ value }) => value),
+    rank.picture.items.map(({ value }) => value.amount),
     [500, 51],
   );
 });

@@ -1,6 +1,7 @@
 // The findings that a national list supports: ranks, specialities, and growth between two of its versions.
 import type { Said } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { exactValue } from '#kit/blocks/value.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { type Finding, inBoth } from '../findings/model/finding.rules.ts';
 import { type Area, type Comparison, ownTally } from './comparison.rules.ts';
@@ -11,9 +12,11 @@ import {
   labelOf,
   type Measure,
   measuresOf,
+  measureText,
   rankedBars,
   rankWithoutLargest,
   shareText,
+  shareValue,
   standingOf,
 } from './measures.rules.ts';
 import {
@@ -93,7 +96,7 @@ function closeCaveat(comparison: Comparison, measure: Measure): Said | false {
 
 /** What would make a true rank misleading if it went unsaid. */
 function rankCaveat({ own, group, country }: Comparison, measure: Measure, rank: number): Said | false {
-  const average = measure.text(measure.of(country));
+  const average = measureText(measure, country);
   const bySize = standingOf(own, group, ({ population }) => population).rank;
   if (measure.isPerInhabitant)
     return (
@@ -110,6 +113,18 @@ function rankCaveat({ own, group, country }: Comparison, measure: Measure, rank:
   );
 }
 
+const densityStrength = 95;
+const perInhabitantStrength = 72;
+const totalStrength = 62;
+
+/** Each place behind the first, a reservation, and a sum of funds make a rank weaker. */
+function rankStrength({ list }: Comparison, measure: Measure, rank: number, hasReservation: boolean): number {
+  const isDensity = measure.key === 'density' && list.counts.subject !== 'funded';
+  const usual = measure.isPerInhabitant ? perInhabitantStrength : totalStrength;
+  const penalty = 4 * Math.min(rank - 1, 12) + (hasReservation ? 15 : 0) + (measure.period ? 4 : 0);
+  return Math.max(5, (isDensity ? densityStrength : usual) - penalty);
+}
+
 function rankFinding(comparison: Comparison, measure: Measure): Finding[] {
   const { own, group, list, isComposite } = comparison;
   const { rank, ahead, tied } = standingOf(own, group, measure.of);
@@ -117,7 +132,8 @@ function rankFinding(comparison: Comparison, measure: Measure): Finding[] {
   const companies = measure.period ? (own.tally.raised[measure.period]?.companies ?? 0) : own.tally.companies;
   if (size < groupMin || companies < companiesMin || 3 * (rank + tied) > size) return [];
   const drawn = leaders(own, group, measure.of, barsMax);
-  const [count, names] = [numberText(isComposite ? group.length : size), groupName(comparison)];
+  const count = numberText(isComposite ? group.length : size);
+  const names = groupName(comparison);
   const reserve = rankCaveat(comparison, measure, rank);
   const isCut = rank > barsMax;
   const without = rankWithoutLargest(comparison, measure);
@@ -129,7 +145,7 @@ function rankFinding(comparison: Comparison, measure: Measure): Finding[] {
       values: {
         rank: rankText(rank),
         [isComposite ? 'others' : 'group']: count,
-        figure: measure.text(measure.of(own)),
+        figure: measureText(measure, own),
         list: listName(comparison),
         ...(ahead[0] && { first: labelOf(ahead[0], comparison) }),
         ...(without !== null && { without: rankText(without) }),
@@ -139,11 +155,7 @@ function rankFinding(comparison: Comparison, measure: Measure): Finding[] {
         fr: `${measure.name.fr}, ${isComposite ? 'face à' : 'parmi les'} ${count.fr} ${names.fr}, selon ${listName(comparison).fr}${isCut ? '\u00a0: les six en tête, puis le territoire' : ''}`,
         en: `${measure.name.en}, ${isComposite ? 'against' : 'among the'} ${count.en} ${names.en}, according to ${listName(comparison).en}${isCut ? ': the top six, then the territory' : ''}`,
       },
-      picture: {
-        kind: 'bars',
-        items: rankedBars(comparison, drawn, measure),
-        ...(measure.period && { unit: 'cents' }),
-      },
+      picture: { kind: 'bars', items: rankedBars(comparison, drawn, measure) },
       caveat: joined(
         perimeterCaveat(comparison),
         closeCaveat(comparison, measure),
@@ -153,17 +165,7 @@ function rankFinding(comparison: Comparison, measure: Measure): Finding[] {
       note: noteOf(comparison, sumDefinition(comparison, measure)),
       isPublishable: mayPublish(comparison, measure),
       hasPublicList: comparison.list.isPublic,
-      strength: Math.max(
-        5,
-        (measure.key === 'density' && list.counts.subject !== 'funded'
-          ? 95
-          : measure.isPerInhabitant
-            ? 72
-            : 62) -
-          4 * Math.min(rank - 1, 12) -
-          (reserve || without !== null ? 15 : 0) -
-          (measure.period ? 4 : 0),
-      ),
+      strength: rankStrength(comparison, measure, rank, reserve !== false || without !== null),
     },
   ];
 }
@@ -175,9 +177,9 @@ function shareBars(comparison: Comparison, { at }: TagShare): Pick<Finding, 'pic
   const { own, group, country } = comparison;
   const of = ({ tally }: Area): number => (tally.tags[at] ?? 0) / tally.companies;
   const large = group.filter(({ tally }) => tally.companies >= comparedMin);
-  const whole = { label: benchmarkWords.wholeList, value: of(country), text: shareText(of(country)) };
-  const items = barsOf(comparison, leaders(own, large, of, barsMax - 1), { of, text: shareText });
-  return { picture: { kind: 'bars', items: [...items, whole], unit: 'share' } };
+  const whole = { label: benchmarkWords.wholeList, value: shareValue(of(country)) };
+  const items = barsOf(comparison, leaders(own, large, of, barsMax - 1), { of, value: shareValue });
+  return { picture: { kind: 'bars', items: [...items, whole] } };
 }
 
 /** One place may fill most of a list. Says the share elsewhere, if the territory then stands out much less. */
@@ -186,7 +188,8 @@ function elsewhereCaveat(comparison: Comparison, { at, total }: TagShare): Said 
   const large = others.find(({ tally }) => 3 * tally.companies > country.tally.companies);
   if (!large) return false;
   const share = (total - (large.tally.tags[at] ?? 0)) / (country.tally.companies - large.tally.companies);
-  const [name, text] = [labelOf(large, comparison), shareText(share)];
+  const name = labelOf(large, comparison);
+  const text = shareText(share);
   return (
     share > (1.25 * total) / country.tally.companies && {
       fr: `Hors ${name.fr}, la part en France est de ${text.fr}.`,
@@ -200,7 +203,9 @@ function specialityFinding(comparison: Comparison, speciality: TagShare, positio
   const { tag, at, count, total, ratio } = speciality;
   const { many } = subjects[list.counts.subject];
   const isConcentrated = total <= 100 && 10 * count >= total;
-  const [name, group, left] = [tagName(tag), groupName(comparison), list.counts.unplaced.tags[at] ?? 0];
+  const name = tagName(tag);
+  const group = groupName(comparison);
+  const left = list.counts.unplaced.tags[at] ?? 0;
   const values = {
     sector: name,
     count: numberText(count),
@@ -258,8 +263,10 @@ function growthFinding(comparison: Comparison): Finding[] {
   const { list, places, own, country } = comparison;
   const { earlier } = list;
   if (!earlier) return [];
-  const [before, after] = [ownTally(earlier.counts, places).companies, own.tally.companies];
-  const [allBefore, allAfter] = [tallyOf(earlier.counts).companies, country.tally.companies];
+  const before = ownTally(earlier.counts, places).companies;
+  const after = own.tally.companies;
+  const allBefore = tallyOf(earlier.counts).companies;
+  const allAfter = country.tally.companies;
   if (before < companiesMin || after - before < 3 || after / before <= allAfter / allBefore) return [];
   const { many, name } = subjects[list.counts.subject];
   const length = [4, 7].find((size) => earlier.day.slice(0, size) !== list.day.slice(0, size)) ?? 10;
@@ -272,8 +279,8 @@ function growthFinding(comparison: Comparison): Finding[] {
     list: listName(comparison),
   };
   const items = [
-    { label: values.first, value: before, text: values.before },
-    { label: values.last, value: after, text: values.after, isHighlighted: true },
+    { label: values.first, value: exactValue(before, 'number') },
+    { label: values.last, value: exactValue(after, 'number'), isHighlighted: true },
   ];
   return [
     {

@@ -1,11 +1,10 @@
 // The figures by which places are compared, and a territory's rank for each.
 import type { Said } from '#kit/base/i18n.ts';
-import { formatShortAmount } from '#kit/base/money.ts';
-import { formatShare, roundedPercent } from '#kit/base/numbers.ts';
+import { exactValue, type Value, valueText } from '#kit/blocks/value.ts';
 import { inBoth, type PictureItem } from '../findings/model/finding.rules.ts';
 import { type Area, type Comparison, shortName } from './comparison.rules.ts';
 import { toDate } from './counts.rules.ts';
-import { benchmarkWords, numberText, rankText, subjects } from './words.rules.ts';
+import { benchmarkWords, rankText, subjects } from './words.rules.ts';
 
 export interface Measure {
   readonly key: string;
@@ -16,19 +15,19 @@ export interface Measure {
   /** Set for a sum of funds. */
   readonly period?: string;
   of(area: Area): number;
-  text(value: number): Said;
+  value(amount: number): Value;
+}
+
+export function shareValue(share: number): Value {
+  return { precision: 'exact', amount: share, unit: 'share', decimals: share < 0.095 ? 1 : 0 };
 }
 
 export function shareText(share: number): Said {
-  return inBoth((lang) => formatShare(100 * roundedPercent(share, share < 0.095 ? 1 : 0), lang));
+  return inBoth((lang) => valueText(shareValue(share), lang));
 }
 
-function amountText(cents: number): Said {
-  return inBoth((lang) => formatShortAmount(BigInt(Math.round(cents)), lang));
-}
-
-function densityText(value: number): Said {
-  return inBoth((lang) => value.toLocaleString(lang, { minimumFractionDigits: 1, maximumFractionDigits: 1 }));
+export function measureText(measure: Measure, area: Area): Said {
+  return inBoth((lang) => valueText(measure.value(measure.of(area)), lang));
 }
 
 /** Funds to date, and those of the latest year that has at least half as many companies as the fullest. */
@@ -54,7 +53,8 @@ function fundsMeasures(period: string): Measure[] {
       isPerInhabitant,
       period,
       of: ({ tally, population }) => (tally.raised[period]?.cents ?? 0) / (isPerInhabitant ? population : 1),
-      text: (cents) => amountText(isPerInhabitant && cents >= 1_000 ? 100 * Math.round(cents / 100) : cents),
+      value: (cents) =>
+        exactValue(isPerInhabitant && cents >= 1_000 ? 100 * Math.round(cents / 100) : cents, 'cents'),
     };
   });
 }
@@ -68,7 +68,7 @@ export function measuresOf(comparison: Comparison): Measure[] {
       phrase: { fr: `les ${many.fr} par habitant`, en: `${many.en} per inhabitant` },
       isPerInhabitant: true,
       of: ({ tally, population }) => (100_000 * tally.companies) / population,
-      text: densityText,
+      value: (amount) => ({ precision: 'exact', amount, unit: 'number', decimals: 1 }),
     },
     {
       key: 'companies',
@@ -76,7 +76,7 @@ export function measuresOf(comparison: Comparison): Measure[] {
       phrase: { fr: `le nombre ${of}`, en: `the number of ${many.en}` },
       isPerInhabitant: false,
       of: ({ tally }) => tally.companies,
-      text: numberText,
+      value: (amount) => exactValue(amount, 'number'),
     },
     ...periodsOf(comparison).flatMap(fundsMeasures),
   ];
@@ -133,16 +133,15 @@ export function labelOf(area: Area, { own, isComposite }: Comparison): Said {
 export function barsOf(
   comparison: Comparison,
   areas: readonly Area[],
-  measure: Pick<Measure, 'of' | 'text'>,
+  measure: Pick<Measure, 'of' | 'value'>,
 ): PictureItem[] {
   return areas
+    .toSorted((a, b) => measure.of(b) - measure.of(a))
     .map((area) => ({
       label: labelOf(area, comparison),
-      value: measure.of(area),
-      text: measure.text(measure.of(area)),
+      value: measure.value(measure.of(area)),
       isHighlighted: area === comparison.own,
-    }))
-    .sort((a, b) => b.value - a.value);
+    }));
 }
 
 /** For a chart under a rank. Unless its bars are the group's first in their order, each says its own rank. */
@@ -152,8 +151,8 @@ export function rankedBars(comparison: Comparison, areas: readonly Area[], measu
   const ranks = drawn.map((one) => (ranked.includes(one) ? standingOf(one, ranked, measure.of).rank : null));
   // A place whose companies have no amount did not raise nothing.
   const bars = barsOf(comparison, drawn, measure).map((bar, at) =>
-    measure.period && bar.value === 0 && drawn[at]?.tally.companies
-      ? { ...bar, text: benchmarkWords.unknown }
+    measure.period && bar.value.amount === 0 && drawn[at]?.tally.companies
+      ? { ...bar, value: exactValue(null, 'cents') }
       : bar,
   );
   if (ranks.every((rank, at) => rank === at + 1)) return bars;

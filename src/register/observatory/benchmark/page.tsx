@@ -16,6 +16,7 @@ import {
   labelOf,
   type Measure,
   measuresOf,
+  measureText,
   rankedBars,
   shareText,
   standingOf,
@@ -110,7 +111,7 @@ function standingText(comparison: Comparison, measure: Measure, lang: Lang): str
   const { rank, tied } = standingOf(own, group, measure.of);
   const [size, among] = [numberText(group.length + 1), groupName(comparison)];
   const scale = measure.isPerInhabitant
-    ? w.average(measure.text(measure.of(country))[lang])
+    ? w.average(measureText(measure, country)[lang])
     : w.share(
         shareText(measure.of(own) / measure.of(country))[lang],
         shareText(own.population / country.population)[lang],
@@ -147,7 +148,7 @@ function behindLines({ comparison, peers, lang }: ListProps): string[] {
   const figures = measuresOf(comparison)
     .filter((measure) => measure.isPerInhabitant && !isTooFew(own, measure))
     .flatMap((measure) => {
-      const text = (area: Area): string => measure.text(measure.of(area))[lang];
+      const text = (area: Area): string => measureText(measure, area)[lang];
       const leaders = standingOf(own, group, measure.of).ahead.slice(0, leadersNamed);
       const shown = [...new Set([...leaders, ...peers])].filter((one) => !isTooFew(one, measure));
       const ahead = standingOf(own, shown, measure.of).ahead.map(

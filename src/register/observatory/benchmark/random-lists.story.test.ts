@@ -64,13 +64,13 @@ for (const seed of [1, ...seedsToPlay(2)])
     const { own } = separateCount(companies, nantesMetropole);
     assert.equal((await measureTerritory(ctx, civilDay(ctx.now()))).companies.length, own.companies);
     const { picture } = (await proposedFindings(ctx)).find(({ key }) => key === 'champions-funds');
-    assert.equal(sumOf(picture.items.map(({ value }) => value)), own['funds-all']);
+    assert.equal(sumOf(picture.items.map(({ value }) => value.amount)), own['funds-all']);
     const leaders = (await readRanking(ctx)).companies;
     const ids = new Map((await storedRows(world, 'register.actor')).map(({ slug, id }) => [slug, id]));
     const figures = new Map((await publicFigureRows(ctx)).map(({ id, facts }) => [id, latestOf(facts)]));
     const amounts = leaders.map((slug) => Number(figures.get(ids.get(slug)).raised.euroCents));
     assert.deepEqual(amounts, own.amounts.slice(0, amounts.length));
-    assert.equal(sumOf(amounts), picture.items[0].value);
+    assert.equal(sumOf(amounts), picture.items[0].value.amount);
 
     const offered = await lead.get(findingsPath);
     const keep = offered.root.querySelector('input[value="champions-funds"]').closest('form');
@@ -147,7 +147,7 @@ async function checkNothingLeaks({ world, hidden }, history) {
   const hasListSum = sums.some(({ kind }) => kind === 'rank');
   if (!(await storedRows(world, 'register.actor')).some(({ id }) => id === hidden)) return hasListSum;
   const values = sums.flatMap(({ picture }) => {
-    const bars = picture.items.map(({ value }) => value);
+    const bars = picture.items.map(({ value }) => value.amount);
     return [...bars, sumOf(bars)];
   });
   const secrets = [0, 11].map((bonus) => 100_000 * (7_003 * 5 + bonus));

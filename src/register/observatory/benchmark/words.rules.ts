@@ -41,7 +41,6 @@ export const levels = {
 
 export const benchmarkWords = {
   territory: { fr: 'Le territoire', en: 'The territory' },
-  unknown: { fr: 'non connu', en: 'not known' },
   unranked: { fr: 'hors classement', en: 'not ranked' },
   wholeList: { fr: 'Toute la liste', en: 'Whole list' },
   invented: {

@@ -1,6 +1,7 @@
 // The layers and the kinds of organisation that are present in a territory.
 import { isSingular } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
+import { exactValue } from '#kit/blocks/value.ts';
 import { companyKinds } from '#register/actors/figures/data/fact.rules.ts';
 import { addressOf } from '#register/actors/model/filters.rules.ts';
 import { localActors } from '#register/actors/model/local-filter.rules.ts';
@@ -80,7 +81,7 @@ export function chainFinding(counts: ChainCounts, counted: Counted): Finding[] {
   const items = shown.map((step): PictureItem => {
     const [value, note] = [counts[step], counts.sectors[step]];
     const label = inBoth((lang) => steps[step][lang][isSingular(value, lang) ? 0 : 1]);
-    return { label, value, text: numberText(value), path: pathOf(step), ...(note && { note }) };
+    return { label, value: exactValue(value, 'number'), path: pathOf(step), ...(note && { note }) };
   });
   const placed = layerSteps.reduce((sum, layer) => sum + counts[layer], 0);
   const [some, all] = [numberText(placed), numberText(counts.companies)];

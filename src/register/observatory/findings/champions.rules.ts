@@ -1,6 +1,6 @@
 // The champions' share of the funds and of the jobs.
 import type { Said } from '#kit/base/i18n.ts';
-import { formatShortAmount } from '#kit/base/money.ts';
+import { exactValue, valueText } from '#kit/blocks/value.ts';
 import { statedTotalCaveat } from '#register/actors/figures/data/stated-total.rules.ts';
 import { leadingCount } from '../dashboards/observatory/rules.ts';
 import {
@@ -23,7 +23,7 @@ export interface CompanyValue {
 
 const topics = {
   funds: {
-    text: (cents: number): Said => inBoth((lang) => formatShortAmount(BigInt(Math.round(cents)), lang)),
+    unit: 'cents',
     verb: { fr: 'ont levé {share} des fonds connus', en: 'raised {share} of known funding' },
     leading: { fr: 'entreprises les mieux financées', en: 'best-funded companies' },
     caption: { fr: 'Fonds levés depuis la création', en: 'Funds raised since founding' },
@@ -34,7 +34,7 @@ const topics = {
     },
   },
   jobs: {
-    text: numberText,
+    unit: 'number',
     verb: { fr: 'réunissent {share} des emplois connus', en: 'hold {share} of known jobs' },
     leading: { fr: 'premiers employeurs de l’annuaire', en: 'largest employers in the directory' },
     caption: { fr: 'Emplois, au dernier effectif connu', en: 'Jobs, at the latest known headcount' },
@@ -69,7 +69,8 @@ export function championsFinding(
   selection: Said | null,
   counted: Counted,
 ): Finding[] {
-  const { text, verb, leading, caption, sum, definition } = topics[topic];
+  const { unit, verb, leading, caption, sum, definition } = topics[topic];
+  const text = (amount: number): Said => inBoth((lang) => valueText(exactValue(amount, unit), lang));
   const [own, others] = split(companies, selection !== null);
   const known = own.length + others.length;
   const selected = companies.filter((one) => one.isChampion).length;
@@ -114,10 +115,9 @@ export function championsFinding(
       },
       picture: {
         kind: 'bars',
-        ...(topic === 'funds' && { unit: 'cents' }),
         items: [
-          { label: ownLabel, value: part, text: amount, isHighlighted: true },
-          { label: othersLabel, value: rest, text: text(rest) },
+          { label: ownLabel, value: exactValue(part, unit), isHighlighted: true },
+          { label: othersLabel, value: exactValue(rest, unit) },
         ],
       },
       caveat: joinCaveats(

@@ -1,5 +1,6 @@
 // The jobs of the same companies at two dates.
 import { formatShare } from '#kit/base/numbers.ts';
+import { exactValue } from '#kit/blocks/value.ts';
 import {
   type Counted,
   directoryNote,
@@ -75,8 +76,7 @@ export function growthFinding(companies: readonly JobsByYear[], counted: Counted
         kind: 'columns',
         items: drawn.map((year) => ({
           label: inBoth(() => String(year)),
-          value: total(year),
-          text: numberText(total(year)),
+          value: exactValue(total(year), 'number'),
           isHighlighted: year === last,
         })),
       },

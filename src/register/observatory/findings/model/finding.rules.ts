@@ -1,29 +1,15 @@
 // A finding as plain values: a sentence that states something about a territory, a picture that shows it, and a note.
 import type { Lang, Said } from '#kit/base/i18n.ts';
+import type { Item } from '#kit/blocks/block.ts';
 
 export type FindingKind = 'rank' | 'speciality' | 'growth' | 'champions' | 'chain' | 'cooperation';
 
-export interface PictureItem {
-  readonly label: Said;
-  /** The size of its bar, column or step. */
-  readonly value: number;
-  /** The value as it is printed. */
-  readonly text: Said;
-  /** A few words under a step. */
-  readonly note?: Said;
-  readonly isHighlighted?: boolean;
-  /** The page of the territory's site that lists what it counts. */
-  readonly path?: string;
-}
+/** An `Item` in both languages. */
+export type PictureItem = Omit<Item, 'label' | 'note'> & { readonly label: Said; readonly note?: Said };
 
 /** Items are drawn in their order: `columns` go from the earliest date to the latest. `dots` shows "16 of 67". */
 export type FindingPicture =
-  | {
-      readonly kind: 'bars' | 'columns' | 'steps';
-      readonly items: readonly PictureItem[];
-      /** Of the values, unless they are counts. A share is between 0 and 1. */
-      readonly unit?: 'cents' | 'share';
-    }
+  | { readonly kind: 'bars' | 'columns' | 'steps'; readonly items: readonly PictureItem[] }
   | { readonly kind: 'dots'; readonly count: number; readonly total: number };
 
 export interface FindingNote {

@@ -1,13 +1,11 @@
 // The texts and sizes that every page, document and picture of a finding shares.
 import type { Lang } from '#kit/base/i18n.ts';
-import { formatNumber } from '#kit/base/numbers.ts';
-import type { Block, BlockContent } from '#kit/blocks/block.ts';
-import type { Unit } from '#kit/blocks/value.ts';
+import type { BlockContent, BlockOf } from '#kit/blocks/block.ts';
+import { exactValue } from '#kit/blocks/value.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import {
   type Finding,
   type FindingPicture,
-  inBoth,
   type PictureItem,
   type ShownFinding,
   sentenceOf,
@@ -16,14 +14,9 @@ import {
 /** Its values, for a reader who does not get the picture. */
 export function itemsOf(picture: FindingPicture): readonly PictureItem[] {
   if (picture.kind !== 'dots') return picture.items;
-  const item = (fr: string, en: string, value: number): PictureItem => ({
-    label: { fr, en },
-    value,
-    text: inBoth((lang) => formatNumber(value, lang)),
-  });
   return [
-    item('Nombre', 'Count', picture.count),
-    item('Sur un total de', 'Out of a total of', picture.total),
+    { label: { fr: 'Nombre', en: 'Count' }, value: exactValue(picture.count, 'number') },
+    { label: { fr: 'Sur un total de', en: 'Out of a total of' }, value: exactValue(picture.total, 'number') },
   ];
 }
 
@@ -47,24 +40,19 @@ export function noteText({ note }: Pick<Finding, 'note'>, lang: Lang): string {
   return `${note.definition[lang]} ${perimeter} ${note.perimeter[lang]}. ${source} ${datedSource({ note }, lang)}.`;
 }
 
-export function findingUnit(picture: FindingPicture): Unit {
-  return (picture.kind !== 'dots' && picture.unit) || 'number';
+export function pictureContent(
+  picture: FindingPicture,
+  lang: Lang,
+): Extract<BlockContent, { kind: 'chart' }> {
+  const items = itemsOf(picture).map(({ label, note, path, ...item }) => ({
+    ...item,
+    label: label[lang],
+    ...(note && { note: note[lang] }),
+  }));
+  return { kind: 'chart', shape: picture.kind, items };
 }
 
-export function pictureContent(picture: FindingPicture, lang: Lang): BlockContent {
-  return {
-    kind: 'chart',
-    shape: picture.kind,
-    items: itemsOf(picture).map(({ label, value, text, note, isHighlighted = false }) => ({
-      label: label[lang],
-      value: { precision: 'stored', amount: value, unit: findingUnit(picture), text: text[lang] },
-      ...(note && { note: note[lang] }),
-      isHighlighted,
-    })),
-  };
-}
-
-export function findingBlock(finding: ShownFinding, lang: Lang): Block {
+export function findingBlock(finding: ShownFinding, lang: Lang): BlockOf<'chart'> {
   const { picture, caveat } = finding;
   return {
     ...pictureContent(picture, lang),
