@@ -271,7 +271,7 @@ export function yearsOf({ start, end }: Period): [from: number, to: number] | nu
 }
 
 /** Whole years. Without any date, it has none. */
-export function timelineScale({ items, scale }: BlockOf<'timeline'>): Scale {
+export function timelineScale({ items, scale }: Pick<BlockOf<'timeline'>, 'items' | 'scale'>): Scale {
   const years = items.flatMap((one) => yearsOf(one) ?? []);
   if (years.length === 0) return scale ?? { min: 0, max: 0 };
   return scale ?? { min: Math.floor(Math.min(...years)), max: Math.ceil(Math.max(...years)) };
