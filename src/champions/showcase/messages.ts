@@ -47,8 +47,8 @@ export const showcaseWords = {
   },
   trends: { fr: 'Croissance et financement', en: 'Growth and funding' },
   coverage: {
-    fr: 'Le nombre d’entreprises ayant un chiffre public est indiqué sous chaque année. Comme il varie, une barre plus haute ne signifie pas toujours une hausse. Dans une année partielle, les pointillés représentent les entreprises sans chiffre, à leur dernière valeur connue.',
-    en: 'The number of companies with a public figure is shown under each year. As it varies, a taller bar does not always mean growth. In a partial year, the dashed box stands for the companies without a figure, at their last known value.',
+    fr: 'Le nombre d’entreprises ayant un chiffre public est indiqué sous chaque année. Comme il varie, une barre plus haute ne signifie pas toujours une hausse. Une année partielle est en pointillés.',
+    en: 'The number of companies with a public figure is shown under each year. As it varies, a taller bar does not always mean growth. A partial year is dashed.',
   },
   asTable: { fr: 'Tableau et sources', en: 'Table and sources' },
   year: { fr: 'Année', en: 'Year' },

@@ -226,7 +226,7 @@ function chartsOf({ champion, colour, day, lang }: Sheet): PdfDocument['picture'
   const { deep, accent } = documentColours(colour);
   const { height, shapes } = blockGrid(charts, (w * charts.length) / 3, 3, {
     lang,
-    size: 14,
+    size: 16,
     highlight: colour ? deep : accent,
   });
   const alt = charts.map((chart) => `${chart.title}, ${blockLines(chart, lang).join(', ')}.`);

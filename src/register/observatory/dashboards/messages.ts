@@ -136,7 +136,7 @@ export const dashboardWords = {
   caption: { fr: 'Graphique des chiffres du périmètre', en: 'Chart of the area’s figures' },
   keyBar: { fr: 'valeurs connues', en: 'known values' },
   keyYear: { fr: 'l’année choisie', en: 'selected year' },
-  keyUnknown: { fr: 'non connu', en: 'not known' },
+  keyUnknown: { fr: 'non connu ou incomplet', en: 'not known or incomplete' },
   published: {
     fr: 'Chiffres publiés par d’autres sources',
     en: 'Figures published by other sources',
