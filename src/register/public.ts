@@ -1,7 +1,6 @@
 export { countryName } from '#kit/base/countries.ts';
 export { plainText } from '#kit/base/text.ts';
 export { readWebsite } from '#kit/base/web-address.ts';
-export { dotsOf, dotsText } from '#kit/blocks/dots.ts';
 export { isOrdered, meets } from '#kit/fields/condition.ts';
 export type { CellValue } from '#kit/fields/field.ts';
 export { nameKey } from '#sirene/public.ts';

@@ -1,6 +1,6 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
-import type { Item, Profile } from '#kit/blocks/block.ts';
+import type { Profile } from '#kit/blocks/block.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { download } from '#kit/http/answers.ts';
@@ -13,13 +13,12 @@ import {
   companiesIn,
   headlineText,
   headlineTypes,
-  headlineWords,
   monogramOf,
   readShortlist,
   shortlistPath,
   summaryIn,
   withCompanies,
-  yearText,
+  yearChart,
   yearTotals,
 } from '#register/public.ts';
 import { bookletWords, showcaseWords } from './messages.ts';
@@ -28,23 +27,14 @@ import { citationsOf, factsOf, readSheets, roundRows, type Sheet } from './sheet
 
 /** A longer address makes a QR code too dense to scan on paper. */
 const qrLengthMax = 400;
-const yearsDrawn = 5;
 
 /** One known year would only repeat its figure. */
 function chartsOf({ champion, day, lang }: Sheet): BlockPart[] {
   return headlineTypes.flatMap((type) => {
     const years = yearTotals([champion.facts], type, day);
-    const items = years
-      .slice(0, years.findLastIndex((one) => one.total !== null) + 1)
-      .slice(-yearsDrawn)
-      .map((one): Item => {
-        const amount = one.total === null ? null : Number(one.total);
-        const text = yearText(type, one, lang) ?? '–';
-        return { label: String(one.year), value: { precision: 'stored', amount, unit: null, text } };
-      });
-    const known = items.filter((one) => one.value.amount !== null);
-    return known.length > 1
-      ? blockPart({ kind: 'chart', shape: 'bars', title: headlineWords[type][lang], items })
+    const drawn = years.slice(0, years.findLastIndex((one) => one.total !== null) + 1);
+    return drawn.filter((one) => one.total !== null).length > 1
+      ? blockPart({ ...yearChart(type, drawn, lang), shape: 'bars' })
       : [];
   });
 }

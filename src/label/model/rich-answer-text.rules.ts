@@ -44,11 +44,6 @@ export function blockCaveat(block: AnswerBlock, lang: Lang): string {
   return caption === undefined && remark ? remark : caveat;
 }
 
-/** A count that is not on a chart's scale, such as that of all earlier years. It goes under the chart. */
-export function isApart({ value, text }: AnswerBlock[Lang]['items'][number]): boolean {
-  return value === null && /^\d/.test(text);
-}
-
 /** What Totem adds is in French, like the rest of a filed version. */
 export function plainAnswer({ text, blocks }: Omit<RichAnswer, 'images'>): string {
   const literal = (line: string): string => asMarkdown(line, 'plain');

@@ -20,7 +20,7 @@ import {
 import type { PlanAction } from '../../model/plan.rules.ts';
 import type { AnswerBlock } from '../../model/rich-answer.rules.ts';
 import { championsId, championsWords } from '../dossier/embeds/champions.queries.ts';
-import { championFigures, statedCaveat, withCaveat } from '../dossier/embeds/champions.rules.ts';
+import { championFigures, statedCaveat } from '../dossier/embeds/champions.rules.ts';
 import { storedBlock } from '../dossier/embeds/stored-block.rules.ts';
 import type { Supporters } from '../letters/supporters/rules.ts';
 import { deckWords } from './deck.messages.ts';
@@ -87,7 +87,7 @@ export async function championsProposal(
   const w = inLang(championsWords, lang);
   const day = civilDay(ctx.now());
   const { companies, hasChampions, perimeter } = await readRanking(ctx);
-  const count = Number(share?.values['count']?.en ?? (hasChampions ? companies.length : 4));
+  const count = share?.champions?.count ?? (hasChampions ? companies.length : 4);
   const slugs = companies.slice(0, Math.min(count, championsMax));
   const read = new Map((await readChampions(ctx, slugs, day)).map((one) => [one.actor.slug, one]));
   const shown = slugs.flatMap((slug) => read.get(slug) ?? []);
@@ -105,7 +105,9 @@ export async function championsProposal(
     items,
     title: claim?.title ?? (hasChampions ? w.claim(companies.length) : w.funded),
     caption: [claim?.caption, count > championsMax && w.first(championsMax)].filter(Boolean).join(', '),
-    caveat: withCaveat(claim?.caveat ?? '', statedCaveat(shown, lang)),
+    caveat: [claim?.caveat, statedCaveat(shown, lang, share?.champions?.hasStatedTotal)]
+      .filter(Boolean)
+      .join(' '),
   };
   const { selected, listed, method, directory } = championsWords;
   const who = hasChampions ? selected : listed;

@@ -1,5 +1,5 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import type { Block } from '#kit/blocks/block.ts';
+import type { BlockOf } from '#kit/blocks/block.ts';
 import { type HeadlineType, headlineWords, type YearTotal, yearValue } from './company-figures.rules.ts';
 
 /** One column a year. For a group of `groupSize` companies, each column says how many it covers. */
@@ -8,7 +8,7 @@ export function yearChart(
   years: readonly YearTotal[],
   lang: Lang,
   groupSize?: number,
-): Block {
+): BlockOf<'chart'> {
   const w = inLang(headlineWords, lang);
   const latest = years.findLast((one) => one.expected === undefined);
   const items = years.map((one) => ({

@@ -24,9 +24,3 @@ export function statedCaveat(champions: readonly Champion[], lang: Lang, isExpla
     .filter(Boolean)
     .join(' ');
 }
-
-/** A finding on the same funds may give it already. */
-export function withCaveat(text: string, caveat: string): string {
-  const rest = text.includes(statedTotalCaveat.fr) ? caveat.replace(statedTotalCaveat.fr, '').trim() : caveat;
-  return text.includes(caveat) ? text : `${text} ${rest}`.trim();
-}
