@@ -62,20 +62,16 @@ function drawingTable(block: Block, writer: Writer): DocxPart[] {
     ? [{ cells: ['', dotsLegend(block, writer.lang)] }]
     : blockTable(block, writer.lang).rows;
   const bars = barsOf(block, writer);
-  const others = Math.max(1, ...rows.map(({ cells }) => cells.length - 1));
-  const barWidth = textWidth * (others > 1 ? 0.3 : 0.43);
-  const labelWidth = 0.35 * textWidth;
-  const cells = rows.map(({ cells: [label = '', ...texts] }, rank) => {
+  const widths = [0.38, 0.42, 0.2].map((share) => share * textWidth);
+  const cells = rows.map(({ cells: [label = '', ...details] }, rank) => {
     const options = { ...tight, keepNext: rows.length <= unbrokenRowsMax && rank < rows.length - 1 };
+    const value = details.pop() ?? '';
     return [
-      [paragraph(label, options, { size: 19 })],
-      [barLine(bars[rank] ?? { from: 0, to: 0, fill: '' }, barWidth - 120, 220)],
-      ...texts.map((text, at) => [
-        paragraph(text, { ...tight, alignment: 'right' }, { size: 19, bold: at === others - 1 }),
-      ]),
+      [paragraph(label, options, { size: 19 }), ...details.map((text) => paragraph(text, options, small))],
+      [barLine(bars[rank] ?? { from: 0, to: 0, fill: '' }, 0.4 * textWidth, 220)],
+      [paragraph(value, { ...tight, alignment: 'right' }, { size: 19, bold: true })],
     ];
   });
-  const widths = [labelWidth, barWidth, ...Array(others).fill((textWidth - labelWidth - barWidth) / others)];
   return rows.length === 0
     ? []
     : [layoutTable(cells, widths, () => ({ verticalAlign: 'center', margins: cellMargins }))];
@@ -115,7 +111,7 @@ function tile({ name, image, initials = '' }: Profile, { images, deep }: Writer)
 function profileTable({ items, isRanked }: BlockOf<'profiles'>, writer: Writer): DocxPart[] {
   const { lang } = writer;
   const tileWidth = items.some((one) => one.image ?? one.initials) ? 850 : 0;
-  const factsWidth = items.some((one) => one.facts?.length) ? 2900 : 0;
+  const factsWidth = isRanked && items.some((one) => one.facts?.length) ? 2900 : 0;
   const rows = items.map((profile, rank) => {
     const { name, badge, detail, text, textLang } = profile;
     const facts = profileFacts(profile, lang).map((fact) =>
@@ -129,11 +125,23 @@ function profileTable({ items, isRanked }: BlockOf<'profiles'>, writer: Writer):
       new Paragraph({ ...tight, children: [...title, ...runs(` ${joined(badge, detail)}`, small)] }),
       ...(text ? [paragraph(text, tight, { size: 17, ...inLanguage(textLang) })] : []),
     ];
-    return [...(tileWidth ? [[tile(profile, writer)]] : []), texts, ...(factsWidth ? [facts] : [])];
+    return [
+      ...(tileWidth ? [[tile(profile, writer)]] : []),
+      ...(factsWidth ? [texts, facts] : [[...texts, ...facts]]),
+    ];
   });
   const widths = [tileWidth, textWidth - tileWidth - factsWidth, factsWidth].filter(Boolean);
   const look = { verticalAlign: 'center', margins: cellMargins, borders: { top: rule } } as const;
-  return rows.length === 0 ? [] : [layoutTable(rows, widths, () => look)];
+  return rows.length === 0
+    ? []
+    : [
+        layoutTable(
+          rows,
+          widths,
+          () => look,
+          items.every(({ text = '' }) => text.length < 500),
+        ),
+      ];
 }
 
 function contentParts({ block, itemNotes = [] }: BlockPart, writer: Writer): DocxPart[] {

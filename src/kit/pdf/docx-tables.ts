@@ -3,11 +3,12 @@ import { type ITableCellOptions, Paragraph, Table, TableBorders, TableCell, Tabl
 import type { WrittenCell, WrittenTable } from './designed-document.ts';
 import { markdownRuns, textWidth, type Writer } from './docx-text.ts';
 
-/** A table without borders, to set paragraphs side by side. */
+/** A table without borders, to set paragraphs side by side. Word cuts off a row that is higher than a page, unless it can be split. */
 export function layoutTable(
   rows: readonly (readonly (readonly Paragraph[])[])[],
   widths: readonly number[],
   lookOf: (row: number) => Partial<ITableCellOptions> = () => ({ verticalAlign: 'center' }),
+  cantSplit = true,
 ): Table {
   return new Table({
     borders: TableBorders.NONE,
@@ -17,7 +18,7 @@ export function layoutTable(
     rows: rows.map(
       (cells, y) =>
         new TableRow({
-          cantSplit: true,
+          cantSplit,
           children: cells.map((children) => new TableCell({ ...lookOf(y), children })),
         }),
     ),
