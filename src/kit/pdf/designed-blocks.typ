@@ -18,13 +18,14 @@
 }
 
 // A logo, a portrait or initials. A post that is vacant has only an outline.
-#let tile(item, side, radius: 4pt) = pdf.artifact(box(width: side, height: side, radius: radius, clip: item.image != none and item.image.isCropped, ..if item.image == none {
-  if item.initials == "?" { (stroke: (paint: soft, dash: "dashed")) } else { (fill: rgb(item.colour)) }
-} else if not item.image.isCropped { (stroke: 0.6pt + line-colour, inset: side / 12) }, if item.image == none {
-  align(center + horizon, text(size: side * 0.4, weight: "bold", fill: if item.initials == "?" { soft } else { white }, item.initials))
-} else {
-  image(item.image.file, width: 100%, height: 100%, fit: if item.image.isCropped { "cover" } else { "contain" })
-}))
+#let tile(item, side, radius: 4pt) = {
+  let frame = box.with(width: side, height: side, radius: radius)
+  let initials(fill) = align(center + horizon, text(size: side * 0.4, weight: "bold", fill: fill, item.initials))
+  let picture(fit) = image(item.image.file, width: 100%, height: 100%, fit: fit)
+  pdf.artifact(if item.image == none {
+    if item.initials == "?" { frame(stroke: (paint: soft, dash: "dashed"), initials(soft)) } else { frame(fill: rgb(item.colour), initials(white)) }
+  } else if item.image.isCropped { frame(clip: true, picture("cover")) } else { frame(stroke: 0.6pt + line-colour, inset: side / 12, picture("contain")) })
+}
 
 #let profile-text(item, size: 9pt, fill: soft) = { set text(lang: item.lang); small(item.text, size: size, fill: fill) }
 

@@ -34,8 +34,10 @@ export function linkedPicture(picture: Picture, set: SetText): object {
   };
 }
 
-/** In millimetres: a caption's wide character, its line, and the tallest row that is kept on one page. */
-const [characterWidth, lineHeight, unbrokenHeightMax] = [1.75, 4, 220];
+// In millimetres.
+const characterWidth = 1.75;
+const lineHeight = 4;
+const unbrokenHeightMax = 220;
 
 export function pictureRowData(row: PictureRow, set: SetText): object {
   const printed = printedRow(row);
