@@ -242,8 +242,8 @@ export async function renderReport(
   ];
   const images = await blockFiles([], ctx.files, hashes);
   const document = reportDocument(printed, { year: content.year, lang, site, images }, ctx.now());
-  const blocks = note ? [{ kind: 'note', text: note } as const, ...document.blocks] : document.blocks;
-  return (format === 'pdf' ? renderPdf : renderDocx)({ ...document, blocks }, await coverHead(ctx, printed));
+  const opening = [...(note ? [{ kind: 'note', text: note } as const] : []), ...(document.opening ?? [])];
+  return (format === 'pdf' ? renderPdf : renderDocx)({ ...document, opening }, await coverHead(ctx, printed));
 }
 
 export function fileName({ content, number, publishedAt }: Printed, format: Format, lang: Lang): string {
