@@ -120,18 +120,6 @@ export function logoSize(png: Buffer): { readonly width: number; readonly height
   return { width: width * scale, height: height * scale };
 }
 
-/** A value above zero is always seen. */
-const barLengthMin = 0.01;
-
-/** The length of each bar, from 0 to 1. Null for a line that is not on the scale: it gets no bar, not an empty one. */
-export function barLengths(bars: readonly { readonly value: number | null }[]): (number | null)[] {
-  const longest = Math.max(...bars.map(({ value }) => value ?? 0));
-  return bars.map(({ value }) => {
-    if (value === null || value < 0) return null;
-    return value === 0 ? 0 : Math.max(barLengthMin, value / longest);
-  });
-}
-
 /** Key figures as labels and values, for a format that does not draw them. */
 export function asFacts({ items }: Extract<PdfBlock, { kind: 'figures' }>): PdfFact[] {
   return items.map(({ label, value, note }) => ({ label, value: note ? `${value} (${note})` : value }));
