@@ -5,9 +5,10 @@ import { readAmount } from '#kit/base/money.ts';
 import { numberIn } from '#kit/base/parse-number.ts';
 import { plainWords, tidyValue } from '#kit/base/text.ts';
 import { saysNothing } from '#kit/base/unknown-words.ts';
-import { parseDate, parseDayNumber, withCentury } from '#kit/dates/parse-date.ts';
+import { dateOrderOf, parseDate, parseDayNumber, withCentury } from '#kit/dates/parse-date.ts';
 import { signedCentsOf } from '#kit/imports/amounts.ts';
 import { columnUnit, statesUnit, withOwnUnit } from '#kit/imports/units.ts';
+import { filledCount } from '#kit/tables/layout.ts';
 import {
   type DayOrder,
   dateOrderIn,
@@ -32,6 +33,8 @@ interface Unit {
   readonly currency: string;
 }
 
+/** A longer text is prose, which gives no unit. */
+const titleMax = 80;
 /** From this amount, bare numbers are taken for euros. */
 const plainEuros = 20_000;
 
@@ -49,11 +52,14 @@ function unitsOf(
   ask: Asker,
 ): Map<number, Unit> | null {
   const { sheet, header, rows } = table;
-  const notes = rows.filter(({ cells }) => cells.filter(Boolean).length === 1).flatMap(({ cells }) => cells);
+  const isShort = ({ cells }: SheetRow): boolean => cells.join('').length <= titleMax;
+  const notes = rows
+    .filter((row) => isShort(row) && filledCount(row.cells) === 1)
+    .flatMap(({ cells }) => cells);
   const head = {
     name: sheet,
     rowCount: rows.length,
-    head: [...top, ...table.titles, header, ...rows.slice(0, 10)],
+    head: [...[...top, ...table.titles].filter(isShort), header, ...rows.slice(0, 10)],
     footnotes: notes,
   };
   const shared = header.cells.map(statedUnit).filter(statesUnit);
@@ -63,9 +69,9 @@ function unitsOf(
     const stated =
       statesUnit(own) || new Set(shared.map(({ power }) => power)).size > 1 ? own : (shared[0] ?? own);
     const { currency = 'EUR' } = stated;
-    if (currency === null || (currency !== 'EUR' && !hasFixedRate(currency)))
-      throw new FileRefusal('NOT_EUROS');
-    if (statesUnit(stated) && stated.power !== null) units.set(index, { power: stated.power ?? 0, currency });
+    if (currency !== null && !hasFixedRate(currency)) throw new FileRefusal('NOT_EUROS');
+    if (statesUnit(stated) && stated.power !== null && currency !== null)
+      units.set(index, { power: stated.power ?? 0, currency });
   }
   const others = indexes.filter((index) => !units.has(index));
   const bare = rows.flatMap((row) =>
@@ -162,7 +168,7 @@ export function readDate(cell: NamedCell, dates: readonly string[], ask: Asker):
   if (saysUnknown(cell.text)) return null;
   const text = withCentury(cell.text);
   const options = ['day-first', 'month-first'];
-  const found = isAmbiguousDate(text) ? dateOrderIn(dates, () => []) : 'day-first';
+  const found = isAmbiguousDate(text) ? dateOrderIn(dates, () => []) : (dateOrderOf([text]) ?? 'day-first');
   const order = found && found !== 'mixed' ? found : ask({ kind: 'order', options }, text);
   if (order === undefined) return null;
   const read = (typed: string): string | null => {

@@ -17,6 +17,7 @@ import {
 import type { Table } from './tables.rules.ts';
 
 const columnsMax = 60;
+const fullDates = /\d{4}-\d\d-\d\d|\d\d?\/\d\d?\/\d{4}/g;
 
 export interface Column {
   readonly index: number;
@@ -79,7 +80,8 @@ function guessRole(
   const isLabel =
     known === 'title' ? !(isNumeric && sideOf(heading)) : !known && !isNumeric && cells.length > 0;
   if (isLabel) {
-    const isList = cells.length * 2 >= table.rows.filter((row) => filledCount(row.cells) > 1).length;
+    const full = table.rows.filter((row) => filledCount(row.cells) > 1);
+    const isList = full.filter((row) => row.cells[index]).length * 2 >= full.length;
     const startsList = earlier.some(({ role }) => isAmountRole(role)) && later[0]?.isNumeric;
     const isNamedLater = later.some(
       (other) => headingRole(other.heading) === 'title' && !sideOf(other.heading),
@@ -104,7 +106,9 @@ function guessRole(
 function chooseColumns(table: Table, { ask, leftOut }: Reader): Column[] | null {
   const { sheet, header } = table;
   const contents = contentsOf(table);
-  const titleYears = yearsIn([sheet, ...table.titles.flatMap(({ cells }) => cells)].join(' '));
+  const titleYears = yearsIn(
+    [sheet, ...table.titles.flatMap(({ cells }) => cells)].join(' ').replace(fullDates, ''),
+  );
   const hasYears = contents.some(({ heading }) => /^(\d|year$)/.test(headingRole(heading) ?? ''));
   const columns: Column[] = [];
   let isOpen = false;

@@ -129,7 +129,9 @@ export function isPriorityTitle(label: string): boolean {
 }
 
 export function saysInKind(text: string): boolean {
-  return /\b(en nature|in kind|contributions volontaires)\b/.test(plainWords(text));
+  const words = plainWords(text);
+  const at = words.search(/\b(en nature|in kind|contributions volontaires)\b/);
+  return at >= 0 && !/\b(hors|sans|dont|compris|et|excluding|including|and)\b/.test(words.slice(0, at));
 }
 
 export function looksLikeNumber(cell: string): boolean {

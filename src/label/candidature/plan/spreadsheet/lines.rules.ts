@@ -96,7 +96,7 @@ function rowsOf(reading: ListReading): Row[] {
   let section = {
     rank: 0,
     priority: '',
-    isInKind: table.titles.slice(-1).some(({ cells }) => saysInKind(cells.join(' '))),
+    isInKind: [table.sheet, ...table.titles.slice(-3).map(({ cells }) => cells.join(' '))].some(saysInKind),
   };
   let opens: Side | undefined;
   for (const source of table.rows) {

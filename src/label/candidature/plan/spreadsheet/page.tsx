@@ -155,7 +155,10 @@ function drawPreview(visit: Visit, previewed: Previewed, hasChanged = false): Re
   const { lang } = visit;
   const { candidature, carried } = previewed;
   const w = inLang(previewWords, lang);
-  return page(visit, {
+  const { site } = visit;
+  // The budget needs the page's whole width.
+  const wide = site.record ? { ...visit, site: { ...site, record: { ...site.record, side: null } } } : visit;
+  return page(wide, {
     title: w.title,
     heading: { kicker: carried.fileName },
     crumbs: [

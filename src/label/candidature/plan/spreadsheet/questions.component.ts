@@ -22,7 +22,7 @@ const cellsMax = 60_000;
 /** A table copied from a text has bold marks, and rules between its rows. */
 function withoutMarkup(row: SheetRow): SheetRow {
   const cells = row.cells.map((cell) => unguarded(cell.replace(/^\*\*(.*)\*\*$|^#+ (.*)/s, '$1$2')));
-  return { ...row, cells: cells.every((cell) => /^[-:= ]*$/.test(cell)) ? [] : cells };
+  return { ...row, cells: cells.every((cell) => /^(?:[-:= ]*|```\w*)$/.test(cell)) ? [] : cells };
 }
 
 /** Throws `UnknownEncoding`, a `SheetFault` or a `FileRefusal`. */
@@ -36,7 +36,9 @@ export async function readFileSheets(bytes: Uint8Array, format: TextFormat = {})
       const rows: SheetRow[] = [];
       for await (const read of sheet.rows()) {
         const row = sheet.notes.separator === null ? read : withoutMarkup(read);
-        const cells = row.cells.slice(0, row.cells.findLastIndex(Boolean) + 1);
+        const cells = row.cells
+          .slice(0, row.cells.findLastIndex(Boolean) + 1)
+          .map((cell) => cell.normalize('NFC'));
         rowCount += 1;
         cellCount += cells.length;
         if (rowCount > rowsMax || cellCount > cellsMax) throw new FileRefusal('TOO_LARGE');

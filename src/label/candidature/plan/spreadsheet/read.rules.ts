@@ -31,7 +31,9 @@ export function isCerfaSheet(name: string): boolean {
 
 /** The first sheet of Totem's workbook: the ambition, the priorities, then the years above the balance. */
 function headOf({ rows }: FileSheet): PlanHead | null {
-  const [ambition = [], priorities = [], years = []] = rows.map(({ cells }) => cells.map(tidyValue));
+  const [ambition = [], priorities = [], years = []] = rows.map(({ cells }) =>
+    cells.slice(cells.findIndex(Boolean)).map(tidyValue),
+  );
   if (ambition[0] !== 'Ambition' || !/^Priorit(és|ies)$/.test(priorities[0] ?? '')) return null;
   const period = years.filter((cell) => /^\d{4}$/.test(cell)).map(Number);
   return {

@@ -145,6 +145,31 @@ const cases: Record<string, Case> = {
     costs: ['Salon 30'],
     income: ['Région 10'],
   },
+  'a text with a date of export, a code fence and accents as macOS writes them': {
+    file: '```csv\nExport du 2026-11-02\nFinanceur;Montant (€)\nRe\u0301gion;10\n```',
+    income: ['Région 10'],
+  },
+  'a note whose brackets may name a currency': {
+    file: 'Recettes;Montant\nRégion;10 €\n\nSource : le bilan (F)',
+    answers: { bare: 'areTitles' },
+    income: ['Région 10'],
+  },
+  'a table below a sentence that speaks of another currency': {
+    file: 'Le voyage de la délégation, que notre partenaire nous facture en dollars, est converti au taux du jour.\nDépenses;Montant\nSalon;10 €',
+    costs: ['Salon 10'],
+  },
+  'a short table with notes below it, further left': {
+    file: ';Recettes;€\n;Région;10\nVoté en mars\nÀ revoir en juin',
+    income: ['Région 10'],
+  },
+  'a table of contributions in kind, below one that leaves them out': {
+    file: 'Budget hors apports en nature\nFinanceur;€\nRégion;10\n\nSoutiens en nature\nIls ne passent pas par les comptes.\nFinanceur;€\nVille;5',
+    income: ['Région 10', 'Ville, in kind 5'],
+  },
+  'dates that begin with the month': {
+    file: 'Action;Début;Fin\nSalon;3/15/2027;4/1/2028',
+    costs: ['Salon ?'],
+  },
   'a column for each funder': {
     file: 'Action;Coût (€);Région;Ville\nSalon;30;20;10\nLoyer;5;;5\nTotal;35;20;15',
     answers: { column: ['funderAmount', 'funderAmount'] },
