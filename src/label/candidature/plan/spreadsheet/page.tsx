@@ -43,6 +43,7 @@ import { dossierFrame } from '../../candidatures/navigation.component.tsx';
 import type { Candidature } from '../../candidatures/queries.ts';
 import type { PlanDraft } from '../draft.rules.ts';
 import { planFaultWords } from '../faults.messages.ts';
+import { planPath } from '../paths.rules.ts';
 import { readPlan, readPlanDraft } from '../queries.ts';
 import { importPlan, undoPlanImport } from './actions.ts';
 import { FileRefusal } from './doubts.rules.ts';
@@ -54,14 +55,10 @@ import { planWorkbook } from './workbook.component.ts';
 
 const refusals = { ...planFaultWords, ...importRefusals, DRAFT_CLOSED: dossierWords.DRAFT_CLOSED };
 
-function planPath({ slug }: Candidature): string {
-  return `/candidatures/${slug}/dossier/plan`;
-}
-
 function crumbsOf(lang: Lang, candidature: Candidature): Crumb[] {
   return [
     ...dossierFrame(lang, candidature).crumbs,
-    { path: planPath(candidature), label: spreadsheetWords.plan[lang] },
+    { path: planPath(candidature.slug), label: spreadsheetWords.plan[lang] },
   ];
 }
 
@@ -120,7 +117,7 @@ const previewing: DeclaredForm<Previewed> = fieldForm({
     const seen = seenOf(previewed.reading);
     const again = { name: 'act', value: 'preview' };
     return {
-      path: `${planPath(previewed.candidature)}/import/suite`,
+      path: planPath(previewed.candidature.slug, 'import/suite'),
       hidden: { ...previewed.carried, seen },
       intro: <ImportPreview lang={lang} {...previewed} />,
       button: seen
@@ -147,8 +144,8 @@ const previewing: DeclaredForm<Previewed> = fieldForm({
     return importPlan(visit.ctx, visit.viewer, given, once);
   },
   refusals,
-  next: (shown, _, { candidature }) => shown ?? planPath(candidature),
-  back: (_, { candidature }) => planPath(candidature),
+  next: (shown, _, { candidature }) => shown ?? planPath(candidature.slug),
+  back: (_, { candidature }) => planPath(candidature.slug),
 });
 
 function drawPreview(visit: Visit, previewed: Previewed, hasChanged = false): Response {
@@ -163,7 +160,7 @@ function drawPreview(visit: Visit, previewed: Previewed, hasChanged = false): Re
     heading: { kicker: carried.fileName },
     crumbs: [
       ...crumbsOf(lang, candidature),
-      { path: `${planPath(candidature)}/import`, label: spreadsheetWords.title[lang] },
+      { path: planPath(candidature.slug, 'import'), label: spreadsheetWords.title[lang] },
     ],
     headers: { 'cache-control': 'private, no-store' },
     body: (
@@ -193,7 +190,7 @@ const undoing: DeclaredForm<{ readonly candidature: Candidature; readonly import
       return { candidature, imported: found(imports.find((one) => one.id === id)) };
     },
     form: ({ lang }, { candidature, imported }) => ({
-      path: `${planPath(candidature)}/import/suite`,
+      path: planPath(candidature.slug, 'import/suite'),
       hidden: { act: 'undo', import: imported.id },
       button: { label: storedImportWords.undoTitle[lang], kind: 'secondary' },
       about: `${imported.fileName}, ${formatInstant(imported.at, lang)}`,
@@ -201,7 +198,7 @@ const undoing: DeclaredForm<{ readonly candidature: Candidature; readonly import
     act: ({ ctx, viewer }, { candidature, imported }) =>
       undoPlanImport(ctx, viewer, candidature.id, imported.id),
     refusals,
-    back: (_, { candidature }) => `${planPath(candidature)}/import`,
+    back: (_, { candidature }) => planPath(candidature.slug, 'import'),
   },
 );
 
@@ -243,7 +240,7 @@ export const uploadForm: ActScreens = fieldScreens({
   page: (visit, uploading) => ({
     title: spreadsheetWords.title[visit.lang],
     lead: spreadsheetWords.lead[visit.lang],
-    path: `${planPath(uploading.candidature)}/import`,
+    path: planPath(uploading.candidature.slug, 'import'),
     crumbs: crumbsOf(visit.lang, uploading.candidature),
     closed: mayStillChange(uploading.candidature.state) ? null : dossierWords.closed[visit.lang],
     button: uploadWords.next[visit.lang],

@@ -31,7 +31,7 @@ story('a pasted budget is previewed, imported once, updated and undone', async (
   const outdated = await preview(12);
   first.shows('30 000 €');
   assert.deepEqual(await readPlan(world.ctx, id), before);
-  await lead.send(first.form(words.confirm), {});
+  (await lead.send(first.form(words.confirm), {})).withStatus(200);
   assert.partialDeepStrictEqual(await lastEntry(world), { event: 'plan.imported' });
   const imported = await readPlan(world.ctx, id);
   assert.deepEqual(imported.actions.at(-1).cost, {
@@ -68,7 +68,8 @@ story('the plan’s workbook is for its team, and changes nothing when it comes 
   await storePlan(world.ctx, slug);
   const lead = await world.enter('mandate/territory-lead');
   const files = new File([await lead.download(`${path}.xlsx`)], 'plan.xlsx');
-  const preview = await lead.send((await lead.get(`${path}/import`)).form(uploadWords.next), { files });
+  const upload = await lead.follow(await lead.get(path), words.title);
+  const preview = await lead.send(upload.form(uploadWords.next), { files });
   preview.shows(previewWords.nothing);
   const other = await world.enter('mandate/programme-office');
   for (const address of [`${path}.xlsx`, `${path}/import`])
