@@ -98,8 +98,11 @@ onPeople(
     report.shows(foreword.signedBy, singularNames.missions);
     assert.match(reportCard(report, label('cohortNames')), /1 entreprise non nommée Alpha Grenoble Beta /);
     assert.match(reportCard(report, label('map')), /2 sur 3 .*Grenoble 2 /);
-    assert.match(reportCard(report, label('eventList')), /10 déc\. Forum/);
-    assert.match(reportCard(report, label('missionList')), /Web Summit Lisbonne, Portugal Avec Beta /);
+    assert.match(reportCard(report, label('eventList')), /Forum .* 10 déc\. Le Totem/);
+    assert.match(
+      reportCard(report, label('missionList')),
+      /Web Summit 9 nov\. Lisbonne, Portugal Avec Beta /,
+    );
     assert.match(reportCard(report, 'Contacts d’affaires'), / 42 .*Bilan \(1er décembre 2026\)/);
     assert.doesNotMatch(JSON.stringify(await storedRow(world, 'reports.edition')), /zqhidden|zqlater/i);
     for (const mark of report.root.querySelectorAll('.report-mark'))

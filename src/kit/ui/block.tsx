@@ -163,7 +163,8 @@ function Bars(props: PropsOf<'chart'>): VNode {
             style={sizes[rank] && { '--size': sizes[rank], '--fill': item.shades && shaded(item.shades) }}
           >
             <span>
-              {linked(item.label, item.path, props)} {item.note && <small>{item.note}</small>}
+              {linked(item.label, item.path, props)}
+              {item.note && <small> {item.note}</small>}
             </span>{' '}
             <span class="block-value">{texts[rank]}</span>
           </li>
