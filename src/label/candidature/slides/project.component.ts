@@ -75,8 +75,14 @@ function actionsProposal(plan: Plan, lang: Lang): Proposal[] {
 function actionProposals(plan: Plan, lang: Lang): Proposal[] {
   return plan.actions.flatMap((action) => {
     const sheet = planBlock('actions', { ...plan, actions: [action] }, lang);
-    if (!sheet) return [];
-    const one = proposal(action.id, 1, blockSlide(sheet, action.title), sentences(spokenBlock(sheet, lang)));
+    if (sheet?.kind !== 'profiles') return [];
+    const items = sheet.items.map((item) => ({ ...item, name: '' }));
+    const one = proposal(
+      action.id,
+      1,
+      blockSlide({ ...sheet, items }, action.title),
+      sentences(spokenBlock(sheet, lang)),
+    );
     return { ...one, isOptional: true };
   });
 }

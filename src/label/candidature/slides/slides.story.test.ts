@@ -87,7 +87,8 @@ story(
     for (const name of ['Abeille Fidèle', 'Atelier Discret'])
       await uploadLetter(lead, dossier, name, { listed: true });
     await writeAnswer(lead, dossier, 'gouvernance', 'Un comité Discret décide. Le bureau exécute.');
-    const funding = samplePlan.funding.filter((line) => line.funderKind !== 'council');
+    // The note would ask whether « La Métropole » and « La Région » are its own council.
+    const funding = samplePlan.funding.filter((line) => !line.funder.startsWith('La '));
     await storePlan(world.ctx, 'digital-grenoble-repetition', { ...samplePlan, funding });
     const { clerk, base } = await taken(world, lead, true);
     const text = `${base}/textes/${(await storedRow(world, 'council.item_slides'))['item_id']}`;
@@ -99,7 +100,7 @@ story(
     assert.match(slides, /Ouvrir une halle.*Abeille Fidèle.*Verser la moitié.*argent public/);
     assert.doesNotMatch(slides, /Discret|Il est proposé|Nous vous demandons|Aparté|L’État/);
     (await world.visitor().get(`${base}/points/1/textes`))
-      .shows('Accélérateur industriel', 'La Région (voté', '250 000 € (2029)')
+      .shows('Accélérateur industriel', 'Entreprises partenaires (promis', '250 000 € (2029)')
       .lacks('L’État');
     assert.equal(pdfText(await clerk.download(`${text}/diapositives.pdf`)), slides);
   },
