@@ -15,9 +15,10 @@ const rounds = 30;
 async function medianMs(work: (round: number) => Promise<void>): Promise<number> {
   const times: number[] = [];
   for (let round = 0; round < rounds; round += 1) {
-    const start = performance.now();
+    const start = process.cpuUsage();
     await work(round);
-    times.push(performance.now() - start);
+    const { user, system } = process.cpuUsage(start);
+    times.push((user + system) / 1000);
   }
   return times.toSorted((a, b) => a - b)[rounds / 2] ?? 0;
 }
@@ -59,7 +60,7 @@ export async function benchPlan(say: (line: string) => void): Promise<void> {
     await measure(world, 5);
     const few = await measure(world, 5);
     const many = await measure(world, 200);
-    say(`plan, embedded, with 5 actions then 200: median of ${rounds}`);
+    say(`plan, embedded, with 5 actions then 200: processor time, median of ${rounds}`);
     for (const [name, small] of Object.entries(few)) {
       const large = many[name] ?? 0;
       say(

@@ -15,6 +15,7 @@ import { planForms, planPath } from './paths.rules.ts';
 import { ActionsTable, FundingTable, type PlanView, tableRows } from './tables.component.tsx';
 
 const mainTargetsMax = 10;
+const yearsBesideRemarks = 3;
 
 function Head({ view, grid, row }: { view: PlanView; grid: Grid; row: GridRow }): VNode {
   const { visit, slug, plan } = view;
@@ -102,7 +103,7 @@ export function PlanOverview({ view, state, actionPages, linePages, side }: Prop
         {actionPages}
         {state && <p class="plan-help">{w.help}</p>}
       </Card>
-      <div class="plan-money">
+      <div class="plan-money" data-wide={plan.years.length > yearsBesideRemarks ? '' : undefined}>
         <Card id="financeurs" title={w.fundersTitle} link={state && addFunding}>
           {funders && <BlockDrawing block={funders} lang={visit.lang} />}
           <FundingTable view={view} grid={grid} />
