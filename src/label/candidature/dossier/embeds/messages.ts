@@ -18,11 +18,6 @@ export const embedWords = {
     en: 'This data follows the public directory. It is frozen when you submit.',
   },
   definition: { fr: 'Définition', en: 'Definition' },
-  notDrawn: { fr: (row: string) => `${row}, hors graphique :`, en: (row: string) => `${row}, not drawn:` },
-  mapAlt: {
-    fr: 'Carte du nombre d’entreprises par commune. La liste qui suit donne les principales.',
-    en: 'Map of the number of companies in each town. The list that follows gives the main ones.',
-  },
   saveAndInsert: {
     fr: 'Enregistrer et ajouter une image ou des données',
     en: 'Save and add a picture or data',

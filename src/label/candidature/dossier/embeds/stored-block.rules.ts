@@ -6,7 +6,6 @@ import { noteText } from '../../../model/block-notes.rules.ts';
 import type { AnswerBlock } from '../../../model/rich-answer.rules.ts';
 import { blockCaption, blockCaveat, blockTitle } from '../../../model/rich-answer-text.rules.ts';
 import { colouredMap, svgIn } from './map.rules.ts';
-import { embedWords } from './messages.ts';
 
 type Stored = Omit<AnswerBlock, 'id'> & { readonly id?: string };
 type StoredItem = AnswerBlock[Lang]['items'][number];
@@ -17,6 +16,14 @@ interface Options {
   /** The territory's, for the discs of a map. */
   readonly colour?: string | null | undefined;
 }
+
+const words = {
+  notDrawn: { fr: (row: string) => `${row}, hors graphique :`, en: (row: string) => `${row}, not drawn:` },
+  mapAlt: {
+    fr: 'Carte du nombre d’entreprises par commune. La liste qui suit donne les principales.',
+    en: 'Map of the number of companies in each town. The list that follows gives the main ones.',
+  },
+} as const;
 
 function itemOf({ label, text, value, unit, precision, note, isHighlighted, path }: StoredItem): Item {
   return {
@@ -62,7 +69,7 @@ function contentOf(stored: Stored, items: readonly Item[], lang: Lang, { colour 
   if (image && !shape && isWide)
     return { kind: 'picture', image, alt: stored[lang].title, items: [], values: items };
   if (image && !shape)
-    return { kind: 'picture', image, alt: embedWords.mapAlt[lang], credit: credit ?? '', items };
+    return { kind: 'picture', image, alt: words.mapAlt[lang], credit: credit ?? '', items };
   // Another site's file may give a shape that its values cannot take.
   const [count = -1, total = 0] = items.map(({ value }) => value.amount ?? -1);
   const hasDots = items.length === 2 && Number.isInteger(total) && total > 0 && count >= 0 && count <= total;
@@ -76,7 +83,7 @@ export function storedBlock(stored: Stored, lang: Lang, options: Options = {}): 
     ? []
     : items.filter((one) => isOffScale(block, one));
   const drawn = items.filter((one) => !apart.includes(one)).map(itemOf);
-  const remarks = apart.map((one) => `${embedWords.notDrawn[lang](one.label)} ${one.text}.`);
+  const remarks = apart.map((one) => `${words.notDrawn[lang](one.label)} ${one.text}.`);
   const caption = blockCaption(block, lang);
   const caveat = [...remarks, blockCaveat(block, lang)].filter(Boolean).join(' ');
   return {
