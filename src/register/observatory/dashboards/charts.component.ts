@@ -17,7 +17,7 @@ import type { LeadingLines } from './leading.queries.ts';
 import { dashboardWords } from './messages.ts';
 import { dashboardExtra } from './request.rules.ts';
 
-export interface ChartItem extends Item {
+interface ChartItem extends Item {
   /** Its note in words, for a document. */
   readonly coverage?: string;
   /** It leaves companies out, which a document says with its value. */
