@@ -146,7 +146,7 @@ onPeople(
 
     for (const text of [...texts, 'The forum', readingWords.contact.en])
       assert.ok(pdfText(pdf).includes(text), text);
-    // The cover, then one page that the contents, the highlights and the contact details share.
-    assert.equal(execFileSync('pdftotext', ['-', '-'], { input: pdf }).toString().split('\f').length - 1, 2);
+    // The title, the contents, the highlights and the contact details share one page.
+    assert.equal(execFileSync('pdftotext', ['-', '-'], { input: pdf }).toString().split('\f').length - 1, 1);
   },
 );

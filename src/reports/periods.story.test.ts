@@ -79,9 +79,10 @@ onPeople(
     const pdf = await reader.download(`${report.path}/rapport.pdf`);
     if (canReadPdf()) assert.match(pdfText(pdf), /30 juin 2026.*La période en chiffres.*Ateliers.*Sommaire/s);
     if (canReadPdf()) {
-      const [brief = '', second = ''] = pdfPages(pdf);
-      assert.match(brief, /Sommaire\s+Entreprises[\s.\u2060]+2\s/);
-      assert.match(second, /30 juin 2026\s+2\s*$/);
+      const pages = pdfPages(pdf);
+      const [, listed] = /Sommaire\s+Entreprises[\s.\u2060]+(\d)\s/.exec(pages[0] ?? '') ?? assert.fail();
+      assert.match(pages[Number(listed) - 1] ?? '', /^Entreprises$/m);
+      assert.match(pages[1] ?? '', /30 juin 2026\s+2\s*$/);
     }
 
     const year = await draftReport(lead, 2026);

@@ -50,7 +50,9 @@ story('a dossier opens on its findings and champions, and a filed version keeps 
   assert.deepEqual(championsOn((await lead.get(`${file}/depots/1`)).shows(sentence)), champions);
   const [, opening = '', ...others] = pdfPages(await lead.download(`${file}/depots/1/dossier.pdf`));
   const docx = unzipSync(await lead.download(`${file}/depots/1/dossier.docx`))['word/document.xml'];
-  const [front = '', ...rest] = strFromU8(docx ?? assert.fail()).split('Sommaire');
+  const [front = '', ...rest] = strFromU8(docx ?? assert.fail())
+    .replace(/<[^>]+>/g, '')
+    .split('Sommaire');
   const spaced = (text: string): string => text.replace(/\s+/g, ' ');
   for (const text of [opening, front])
     for (const words of ['Toute la chaîne', first.name, second.funds])
