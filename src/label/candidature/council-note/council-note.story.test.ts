@@ -159,7 +159,7 @@ story(
     const docx = unzipSync(await team.download(`/candidatures/${slug}/dossier.docx`));
     assert.match(
       new TextDecoder().decode(docx['word/document.xml']),
-      /90\s000/,
+      /au moins 90\sk€/,
       'the chart keeps the known part',
     );
   },

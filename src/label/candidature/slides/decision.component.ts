@@ -62,7 +62,7 @@ function councilItems({ lang, plan, inhabitants }: Request): Item[] {
   return inKind.amount ? [...items, { label: w.inKindApart, value: inKind }] : items;
 }
 
-/** None where there is no figure to show. */
+/** Without a figure, it lists the pledges. There is none without either. */
 export function openingProposal(request: Request): Proposal[] {
   const { lang, plan } = request;
   const w = inLang(deckWords, lang);
@@ -75,12 +75,17 @@ export function openingProposal(request: Request): Proposal[] {
     ...(count > 0 ? [{ label: w.actions(count), value: exactValue(count, 'number'), note }] : []),
     ...(own.length === 0 && summary?.kind === 'figures' ? summary.items : own),
   ];
-  if (items.length === 0) return [];
+  const pledges = request.note?.pledges.map(({ wording }) => wording[lang] ?? wording.fr) ?? [];
+  if (items.length === 0 && pledges.length === 0) return [];
   const title = askedText(request) + (costs.amount ? w.forProject(valueText(costs, lang)) : '');
   const lacksAmount = gap.precision !== 'exact' && count > 0;
   const caveat = lacksAmount ? planBlockWords.unknownAmounts[lang] : '';
-  const slide = { ...blockSlide({ kind: 'figures', title, items, caveat }), role: 'request' } as const;
-  const notes = sentences(title, w.inFigures(spokenItems(items, lang)), w.hereIsWhy);
+  const content: TalkSlide =
+    items.length > 0
+      ? blockSlide({ kind: 'figures', title, items, caveat })
+      : { kind: 'points', title, items: pledges, source: '' };
+  const slide = { ...content, role: 'request' } as const;
+  const notes = sentences(title, items.length > 0 && w.inFigures(spokenItems(items, lang)), w.hereIsWhy);
   return [{ key: openingKey, slide, minutes: 1, notes, isOnProject: true }];
 }
 

@@ -145,7 +145,7 @@ export const deckWords = {
   },
   secured: {
     fr: (total: string) => `Déjà promis ou voté\u00a0: ${total}`,
-    en: (total: string) => `Already promised or voted: ${total}`,
+    en: (total: string) => `Already pledged or voted: ${total}`,
   },
   gap: { fr: (gap: string) => `Il reste ${gap} à trouver`, en: (gap: string) => `We still need ${gap}` },
   publicMoney: {

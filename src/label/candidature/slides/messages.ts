@@ -27,7 +27,7 @@ export const slideWords = {
   english: { fr: 'En anglais', en: 'In English' },
   whoReads: {
     fr: 'Seul le fichier PowerPoint contient les notes\u00a0: ni le PDF, ni les diapositives envoyées à un conseil. Devant un conseil, dont la séance est publique, un financeur qui n’a pas promis n’est nommé que si le plan le permet.',
-    en: 'Only the PowerPoint file has the notes: the PDF and the slides sent to a council do not. A council meets in public, so its slides name a funder who has not promised only if the plan allows it.',
+    en: 'Only the PowerPoint file has the notes: the PDF and the slides sent to a council do not. A council meets in public, so its slides name a funder who has not pledged only if the plan allows it.',
   },
   lacks: {
     fr: (names: string) => `Les diapositives du projet viennent du plan. Il y manque\u00a0: ${names}.`,

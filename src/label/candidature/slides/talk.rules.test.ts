@@ -88,6 +88,15 @@ test('a pledge without a figure gives a floor and no ratio', () => {
   assert.match(part.slide.block.caveat, /ne sont pas connus/);
 });
 
+test('without a plan or a figure, the talk still opens on the request', () => {
+  const funding = [sampleLine('La Métropole', { funderKind: 'council', wording: 'Financer une équipe' })];
+  const [{ slide }] = talkOf({ ...samplePlan, actions: [], years: [], funding });
+  assert.deepEqual(
+    [slide.title, slide.items],
+    ['Nous vous demandons un financement', ['Financer une équipe']],
+  );
+});
+
 test('the note gives the council’s share of each year', () => {
   const plan = { ...samplePlan, actions: [sampleAction('Tout', { cost: inThousands(600, 1200, 1500) })] };
   const { rows } = financingBlocks(councilPlan(plan, noteOf(plan)), 'La Métropole').at(-1);
