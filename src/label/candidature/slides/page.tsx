@@ -14,6 +14,7 @@ import { page } from '#kit/ui/page.tsx';
 import { SlidePicture, SlideText } from '#kit/ui/slide/slide.tsx';
 import { findingsPath } from '#register/public.ts';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
+import { planPath } from '../plan/paths.rules.ts';
 import type { ShownPart } from './deck.component.ts';
 import { arrangeForm, loadTalk, pathIn, type TeamTalk } from './forms.page.ts';
 import { planPartNames, slideWords } from './messages.ts';
@@ -188,8 +189,7 @@ function Missing({ visit: { lang, href }, talk: { candidature, plan, proposals }
     <Notice kind="info">
       {lacking.length > 0 && (
         <p>
-          {w.lacks(lacking.join(', '))}{' '}
-          <a href={href(`/candidatures/${candidature.slug}/dossier/plan`)}>{w.completePlan}</a>
+          {w.lacks(lacking.join(', '))} <a href={href(planPath(candidature.slug))}>{w.completePlan}</a>
         </p>
       )}
       {!hasFinding && (
