@@ -821,6 +821,7 @@ CREATE TABLE label.letter_invitation (
   declined_at timestamptz,
   declined_by text,
   announced_day date,
+  funding_line jsonb,
   PRIMARY KEY (id),
   FOREIGN KEY (candidature_id) REFERENCES label.candidature(id),
   CHECK (actor_slug ~ '^[a-z0-9-]{1,120}$'),
@@ -929,6 +930,10 @@ CREATE TABLE label.local_team (
   leader_since evidence.partial_date,
   building_slug text,
   source jsonb,
+  posts jsonb NOT NULL DEFAULT '[]'::jsonb,
+  holders jsonb NOT NULL DEFAULT '[]'::jsonb,
+  former_portraits jsonb NOT NULL DEFAULT '[]'::jsonb,
+  place jsonb,
   PRIMARY KEY (candidature_id),
   FOREIGN KEY (candidature_id) REFERENCES label.candidature(id)
 );

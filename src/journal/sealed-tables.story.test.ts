@@ -22,7 +22,8 @@ const unsealed: Readonly<Record<string, string>> = {
   'an erasure removes it, and its hash would confirm a guess afterwards': `people.person people.outbox_message people.mailing
     label.letter_signatory label.letter_offer label.site_visit_names people.unsubscription register.survey_invitation register.survey_answer
     register.introduction register.membership.organisation register.claim_message label.reading_recipient people.mail_refusal
-    label.local_team.leader_name register.subscriber register.subscriber_statement`,
+    label.local_team.leader_name label.local_team.holders label.local_team.former_portraits
+    register.subscriber register.subscriber_statement`,
   'written without a journal entry, which would tell that a profile was claimed or that a challenge met an expert':
     'register.claim label.conflict label.declared_conflict label.assignment.ended_at label.assignment.ended_why',
   'made from sealed records without a journal entry, and an erasure discards it': 'people.issued_document',

@@ -13,6 +13,7 @@ import { lettersData } from './candidature/letters/data.ts';
 import { openingData } from './candidature/opening/data.ts';
 import { planData } from './candidature/plan/data.ts';
 import { planImportData } from './candidature/plan/spreadsheet/data.ts';
+import { planTeamData } from './candidature/plan/team/data.ts';
 import { teamData } from './candidature/team/data.ts';
 import { territoriesData } from './candidature/territories/data.ts';
 import { externalData } from './elsewhere/external/data.ts';
@@ -51,6 +52,7 @@ export const labelData: readonly DataDeclaration[] = [
   scoringData,
   committeeData,
   decisionsData,
+  planTeamData,
   followUpData,
   externalData,
   writingData,

@@ -12,6 +12,7 @@ import { filingRoutes } from './candidature/filing/routes.ts';
 import { lettersRoutes } from './candidature/letters/routes.ts';
 import { openingRoutes } from './candidature/opening/routes.ts';
 import { planRoutes } from './candidature/plan/routes.ts';
+import { planTeamRoutes } from './candidature/plan/team/routes.ts';
 import { signUpRoutes } from './candidature/sign-up/routes.ts';
 import { teamRoutes } from './candidature/team/routes.ts';
 import { correctionsRoutes } from './corrections/routes.ts';
@@ -61,6 +62,7 @@ const routes: readonly Route[] = [
   ...overviewRoutes,
   ...pastRoutes,
   ...planRoutes,
+  ...planTeamRoutes,
   ...rehearsalRoutes,
   ...scoringRoutes,
   ...signUpRoutes,

@@ -1,5 +1,6 @@
 // What the territory's team prepares: its findings, its answers, a request for a letter, and what follows the label.
 import { commitmentsOf } from '#evidence/public.ts';
+import { newId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -10,10 +11,11 @@ import { inviteLetter, remindLetter } from '#label/candidature/letters/invitatio
 import { readModel } from '#label/candidature/letters/model/queries.ts';
 import { teamLetters } from '#label/candidature/letters/requests/queries.ts';
 import { signLetter } from '#label/candidature/letters/signing.actions.ts';
+import { savePlace, savePost, type TeamEdit } from '#label/candidature/plan/team/actions.ts';
+import { readBuilding } from '#label/candidature/plan/team/building.queries.ts';
+import { readLocalTeam } from '#label/candidature/plan/team/queries.ts';
 import { readDossierContent } from '#label/example/dossier.example.ts';
 import { publishEngagements } from '#label/held/follow-up/actions.ts';
-import { saveMission } from '#label/held/follow-up/mission/actions.ts';
-import { readLocalTeam } from '#label/held/follow-up/mission/queries.ts';
 import { findScopeBySlug } from '#people/public.ts';
 import { moveFinding, removeFinding } from '#register/observatory/findings/actions.ts';
 import { keptFindings } from '#register/public.ts';
@@ -102,15 +104,27 @@ export async function setUpLocalTeam(visit: Visit): Promise<void> {
   const pledges = await commitmentsOf(ctx, applicationSubject);
   if (pledges.length > 0 && pledges.every(({ publishedAt }) => publishedAt === null))
     await accepted(publishEngagements(ctx, viewer, { slug: applicationSlug, once: freshKey(visit) }));
-  if (Object.values(await readLocalTeam(ctx, applicationId)).some(Boolean)) return;
+  const team = await readLocalTeam(ctx, applicationId);
+  const edit = (): TeamEdit => ({ candidatureId: applicationId, once: freshKey(visit) });
+  if (team.building === null) {
+    const { organisationId } = required(await findCandidature(ctx, applicationSlug), 'NOT_FOUND');
+    const name = (await readBuilding(ctx, organisationId, buildingSlug))?.actor.name;
+    const named = name ? { name, squareMetres: null, opening: null, provider: null, picture: null } : null;
+    await accepted(savePlace(ctx, edit(), { place: team.place ?? named, building: buildingSlug }));
+  }
+  if (team.posts.some((post) => post.isLeader)) return;
   const answer = await findAnswer(ctx, applicationId, 'directeur');
-  const team = {
+  const leader = {
+    id: newId(ctx.now()),
+    title: leaderTitle[visit.lang],
+    line: '',
+    isFilled: true,
+    since: civilDay(ctx.now()),
     // A name is never guessed from a free text.
-    leaderName: answer?.text.includes(suggestedLeader) ? `${suggestedLeader} (fictive)` : null,
-    leaderTitle: leaderTitle[visit.lang],
-    leaderSince: civilDay(ctx.now()),
-    building: buildingSlug,
+    name: answer?.text.includes(suggestedLeader) ? `${suggestedLeader} (fictive)` : null,
+    portrait: null,
+    isLeader: true,
     source: null,
   };
-  await accepted(saveMission(ctx, applicationId, { team, citations: [], once: freshKey(visit) }));
+  await accepted(savePost(ctx, edit(), leader, leader.name !== null));
 }

@@ -207,7 +207,7 @@ export const nouns: Phrases = {
   piece: ['une pièce', 'a document'],
   place_application: ['une candidature à un appel', 'an application to a call'],
   place_call: ['un appel', 'a call'],
-  local_team: ['la direction et le bâtiment d’une mission', 'a mission’s leader and building'],
+  local_team: ['l’équipe et le lieu d’une candidature', 'an application’s team and building'],
   council_note: ['une note pour un conseil', 'a note for a council'],
   council_pledges: ['les engagements votés par un conseil', 'commitments voted by a council'],
   pledges: ['les engagements de lettres de soutien', 'pledges from letters of support'],

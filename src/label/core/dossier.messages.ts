@@ -225,7 +225,7 @@ export const dossierNavWords = {
   governance: { fr: 'Gouvernance', en: 'Governance' },
   team: { fr: 'Équipe', en: 'Team' },
   outcome: { fr: 'Dépôt et décision', en: 'Submission and decision' },
-  mission: { fr: 'L’équipe locale et son totem', en: 'The local team and its building' },
+  mission: { fr: 'L’équipe et le lieu', en: 'The team and the building' },
   progress: { fr: 'Suivi', en: 'Progress' },
   externalCalls: { fr: 'Appels externes', en: 'External calls' },
   challenge: { fr: 'Récuser un expert', en: 'Object to an expert' },

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { z } from 'zod';
-import { listSources } from '#evidence/public.ts';
+import { listSources, type Source } from '#evidence/public.ts';
 import { record } from '#journal/record.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { assert, ok } from '#kit/base/result.ts';
@@ -12,6 +12,7 @@ import { addEdition } from '../call/call-editor/publish.actions.ts';
 import type { PublishFault } from '../call/calls/call-file.queries.ts';
 import { readCallFile } from '../call/calls/call-file.rules.ts';
 import { type Candidature, findCandidature } from '../candidature/candidatures/queries.ts';
+import { storeLocalTeam } from '../candidature/plan/team/actions.ts';
 import {
   type PastCandidature,
   type PastWaiver,
@@ -19,7 +20,6 @@ import {
   storePastStep,
   storePastWaiver,
 } from '../elsewhere/past/actions.ts';
-import { storeLocalTeam } from '../held/follow-up/mission/actions.ts';
 import type { JuryTables } from '../model/jury.tables.ts';
 import type { PastStep } from '../model/past-step.rules.ts';
 import {
@@ -122,8 +122,32 @@ interface ExampleFile {
   readonly past: Pick<Candidature, 'slug' | 'title' | 'about'> & { readonly steps: readonly PastStep[] };
   readonly rehearsal: Rehearsal;
   readonly councilNote: { readonly council: string; readonly project: string };
-  readonly pastMission: { readonly leaderTitle: string; readonly building: string };
+  readonly pastMission: { readonly leaderTitle: string; readonly building: string; readonly place: string };
   readonly experts: readonly Profile[];
+}
+
+async function addPastTeam(
+  tx: Tx,
+  slug: string,
+  { leaderTitle, building, place }: ExampleFile['pastMission'],
+  source: Source | undefined,
+): Promise<void> {
+  const leader = {
+    id: exampleId(`post/${slug}/leader`),
+    title: leaderTitle,
+    line: '',
+    isFilled: true,
+    since: null,
+    name: null,
+    portrait: null,
+    isLeader: true,
+    source: source ? { name: `${source.publisher}, ${source.title.fr}`, url: source.url } : null,
+  };
+  await storeLocalTeam(tx, exampleId(`candidature/${slug}`), {
+    posts: [leader],
+    place: { name: place, squareMetres: null, opening: null, provider: null, picture: null },
+    building,
+  });
 }
 
 async function readShipped(name: string): Promise<unknown> {
@@ -175,12 +199,7 @@ async function addCallsAndCandidatures(ctx: Ctx, file: ExampleFile): Promise<num
       rows += await addPastExample(tx, at, { ...past, ...owner, departments: [] }, past.steps);
       rows += await addKnownLabels(tx, editionId, at);
       rows += await addRehearsal(tx, at, rehearsal, { ...owner, sourceId, lead, office });
-      await storeLocalTeam(tx, exampleId(`candidature/${past.slug}`), {
-        ...file.pastMission,
-        leaderName: null,
-        leaderSince: null,
-        source: source ? { name: `${source.publisher}, ${source.title.fr}`, url: source.url } : null,
-      });
+      await addPastTeam(tx, past.slug, file.pastMission, source);
       await addRehearsalNote(tx, file.councilNote);
       for (const { slug } of [past, rehearsal])
         await storePastWaiver(

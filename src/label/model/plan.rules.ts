@@ -64,7 +64,7 @@ export interface FundingLine {
   readonly isStatedByTeam: boolean;
   /** Of the vote, planned or held, of the letter or of the payment. */
   readonly stateDay: PartialDate | null;
-  /** It has promised, or the team chose to name it. */
+  /** It has promised, or the team chose to name it. A letter's signatory may refuse. */
   readonly isNamedInPublic: boolean;
 }
 

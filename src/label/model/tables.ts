@@ -222,6 +222,8 @@ export type SupportTables = {
     signatory_hides?: boolean;
     declined_at: Date | null;
     declined_by: 'recipient' | 'team' | null;
+    /** JSON. */
+    funding_line?: string | null;
   };
   'label.letter_link': { token_hash: string; invitation_id: string; at: Date; expires_at: Date };
   'label.letter_opening': { invitation_id: string; at: Date };

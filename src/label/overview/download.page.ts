@@ -10,9 +10,10 @@ import { listCandidatures } from '../candidature/candidatures/queries.ts';
 import { readDraft } from '../candidature/dossier/draft.queries.ts';
 import { readAssets } from '../candidature/dossier/embeds/queries.ts';
 import { readPlan } from '../candidature/plan/queries.ts';
+import { readLocalTeam } from '../candidature/plan/team/queries.ts';
+import { planPictures } from '../candidature/plan/team/rules.ts';
 import { actSubject } from '../examination/decisions/decision.rules.ts';
 import { readDecisions } from '../examination/decisions/queries.ts';
-import { readLocalTeam } from '../held/follow-up/mission/queries.ts';
 import { listMeetings, readFollowUp } from '../held/follow-up/queries.ts';
 import { filesOf, filesOfAssets } from '../model/rich-answer.rules.ts';
 import { pictureName } from '../model/rich-answer-text.rules.ts';
@@ -34,10 +35,18 @@ export async function* applicationFiles({ ctx, viewer }: Visit): AsyncGenerator<
     const draft = jsonText(await readDraft(ctx, id));
     yield { path: ['candidatures', slug, 'brouillon.json'], content: draft };
     yield { path: ['candidatures', slug, 'plan.json'], content: jsonText(await readPlan(ctx, id)) };
+    const team = await readLocalTeam(ctx, id);
+    const leader = team.posts.find((post) => post.isLeader);
     const followUp = {
       commitments: await readFollowUp(ctx, id, isExternal),
       meetings: await listMeetings(ctx, id),
-      mission: await readLocalTeam(ctx, id),
+      mission: {
+        leaderName: leader?.name ?? null,
+        leaderTitle: leader?.title ?? null,
+        leaderSince: leader?.since ?? null,
+        source: leader?.source ?? null,
+        ...team,
+      },
     };
     yield { path: ['candidatures', slug, 'suivi.json'], content: jsonText(followUp) };
     if (isExternal) {
@@ -45,7 +54,7 @@ export async function* applicationFiles({ ctx, viewer }: Visit): AsyncGenerator<
       yield { path: ['candidatures', slug, 'appel-externe.json'], content };
     }
     yield* campaignFiles(ctx, candidature);
-    const pictures = filesOfAssets(await readAssets(ctx, id));
+    const pictures = [...filesOfAssets(await readAssets(ctx, id)), ...planPictures(team)];
     for (const { number } of await listDeposits(ctx, id)) {
       const stored = (await findDeposit(ctx, id, number))?.storedContent;
       if (stored) pictures.push(...filesOf(stored));

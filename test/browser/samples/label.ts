@@ -15,7 +15,10 @@ export const labelSamples: Readonly<Record<string, string | null>> = {
     '/candidatures/digital-grenoble-repetition/dossier/deliberations',
   // The same form as above, filled in; the example records no such vote.
   '/candidatures/:slug/dossier/deliberations/:id': null,
-  '/candidatures/:slug/suivi/mission': '/candidatures/digital-grenoble-repetition/suivi/mission',
+  '/candidatures/:slug/suivi/votes': '/candidatures/digital-grenoble-2014/suivi/votes',
+  '/candidatures/:slug/dossier/plan/equipe': '/candidatures/digital-grenoble-2014/dossier/plan/equipe',
+  '/candidatures/:slug/dossier/plan/equipe/:id':
+    '/candidatures/digital-grenoble-repetition/dossier/plan/equipe/nouveau',
   '/sujets/label/candidature/:id/suivi': `/sujets/label/candidature/${exampleId('candidature/digital-grenoble-2014')}/suivi`,
   '/candidatures/:slug/dossier/notes': '/candidatures/digital-grenoble-repetition/dossier/notes',
   '/candidatures/:slug/dossier/notes/:id': councilNote,

@@ -1,4 +1,4 @@
-import { commitmentsOf, findCommitment } from '#evidence/public.ts';
+import { findCommitment } from '#evidence/public.ts';
 import { addCommitment, addCommitmentEvent } from '#evidence/writes.ts';
 import type { Repeated } from '#journal/action.ts';
 import { runAction } from '#journal/action.ts';
@@ -14,6 +14,7 @@ import { mayAddCommitment, mayAmendCommitment } from '../../model/support-window
 import { holdCandidature, holdWithValidity } from '../candidatures/locks.queries.ts';
 import { candidatureById, pastSources } from '../candidatures/queries.ts';
 import type { Amendment, CommitmentDraft } from './commitment-form.rules.ts';
+import { nextRank } from './origin.queries.ts';
 import { adoptedVotes } from './resolutions.queries.ts';
 
 export type TakeCommitmentRefusal = 'FILE_CLOSED';
@@ -28,7 +29,7 @@ export async function takeCommitment(
   const at = ctx.now();
   const commitmentId = newId(at);
   const subject = `label/candidature/${candidature.id}`;
-  const before = await commitmentsOf(ctx, subject);
+  const rank = await nextRank(ctx, subject);
   const event = {
     event: 'commitment.added',
     subject: `label/draft/${candidature.id}`,
@@ -47,7 +48,7 @@ export async function takeCommitment(
         ...input.draft,
         asOf: civilDay(at),
         // Last of the list; two added at once share a rank and follow each other by date.
-        rank: before.length + 1,
+        rank,
         at,
         addedBy: `person/${signature(viewer, at).person_id}`,
       });

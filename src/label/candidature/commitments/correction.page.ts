@@ -11,6 +11,7 @@ import { commitmentStage } from './correction.queries.ts';
 import { commitmentRecordKind, correctionListOf, mayCorrectCommitment } from './correction.rules.ts';
 import { commitmentFields } from './fields.component.ts';
 import { commitmentsPath } from './forms.page.ts';
+import { planLineWords } from './line.messages.ts';
 import { commitmentCorrectionWords, commitmentRefusals, commitmentWords } from './messages.ts';
 
 /** /candidatures/:slug/dossier/engagements/:id/correction */
@@ -31,6 +32,7 @@ export const commitmentCorrection: ActScreens = correctionScreens({
   page: ({ lang }, { candidature, commitment, stage }) => {
     const { id, wording, owner, kind, now, target } = commitment;
     const list = { path: commitmentsPath(candidature.slug), label: commitmentWords.title[lang] };
+    const lead = inLang(commitmentCorrectionWords, lang)[stage];
     return {
       record: {
         kind: commitmentRecordKind,
@@ -39,7 +41,7 @@ export const commitmentCorrection: ActScreens = correctionScreens({
         listedOn: correctionListOf(candidature.slug, stage),
       },
       crumbs: [...dossierFrame(lang, candidature).crumbs, list],
-      lead: inLang(commitmentCorrectionWords, lang)[stage],
+      lead: kind === 'cash' || kind === 'in_kind' ? `${lead} ${planLineWords.changedAmount[lang]}` : lead,
       saved: { wording, owner, kind, amountCents: now.amountCents, due: now.due, target },
       isPrivate: stage !== 'published',
       isDraft: stage === 'draft',

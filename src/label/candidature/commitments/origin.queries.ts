@@ -17,3 +17,12 @@ export async function homeCommitmentIds(
     where subject = ${`label/candidature/${candidatureId}`} and key like 'dossier/%'`.execute(ctx.db);
   return new Map(rows.map(({ id, home }) => [id, home]));
 }
+
+/** The rank that puts a new commitment last, withdrawn ones included. */
+export async function nextRank(ctx: Pick<Ctx, 'db'>, subject: string): Promise<number> {
+  const { rows } = await sql<{ rank: number }>`
+    select coalesce(max(rank), 0) + 1 as rank from evidence.commitment where subject = ${subject}`.execute(
+    ctx.db,
+  );
+  return rows[0]?.rank ?? 1;
+}

@@ -1,5 +1,5 @@
 // Keeps a commitment equal to the letter, the note or the dossier file that it comes from.
-import { type Commitment, commitmentsOf, findCommitment } from '#evidence/public.ts';
+import { type Commitment, findCommitment } from '#evidence/public.ts';
 import { addCommitment, addCorrection } from '#evidence/writes.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -8,6 +8,7 @@ import type { LabelTables } from '../../model/tables.ts';
 import type { CommitmentDraft } from './commitment-form.rules.ts';
 import { commitmentStage } from './correction.queries.ts';
 import { commitmentRecordKind, correctedColumns, correctionListOf } from './correction.rules.ts';
+import { nextRank } from './origin.queries.ts';
 import { draftOf, isUnchangedBy } from './revision.rules.ts';
 
 interface Revision {
@@ -32,7 +33,7 @@ export async function reviseCommitment(tx: Tx, revision: Revision): Promise<void
   if (!stored) {
     if (!draft) return;
     const subject = `label/candidature/${candidatureId}`;
-    const rank = (await commitmentsOf(reader, subject)).length + 1;
+    const rank = await nextRank(reader, subject);
     return addCommitment(tx, { ...draft, id, key, subject, rank, asOf: civilDay(at), at, addedBy });
   }
   const { slug } = await tx

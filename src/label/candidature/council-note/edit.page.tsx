@@ -19,7 +19,8 @@ import { noteFigures } from './documents.component.ts';
 import { type NoteFacts, readDraftContent, readNoteFacts } from './facts.queries.ts';
 import { noteFields } from './fields.component.tsx';
 import { noteRefusals, noteWords as w } from './messages.ts';
-import { councilNotes, dossierPledges, hostedCouncils } from './queries.ts';
+import { ownerAnswer } from './owners.rules.ts';
+import { councilFunders, councilNotes, dossierPledges, hostedCouncils } from './queries.ts';
 import { type CouncilNote, type NoteContent, notePath, type Pledge, rowOf } from './rules.ts';
 import type { NoteAnswers } from './saving.rules.ts';
 import { proposedSummary } from './summary.rules.ts';
@@ -64,13 +65,17 @@ async function loadList(visit: Visit): Promise<NoteList> {
   if (candidature.standing === 'historical') throw new Stop('NOT_FOUND');
   const notes = await councilNotes(ctx, candidature.id);
   const councils = await hostedCouncils(ctx);
-  const council = (notes.length === 0 && councils.length === 1 && councils[0]?.name) || '';
+  const recorded = await dossierPledges(ctx, candidature.id);
+  const ofPlan = (await councilFunders(ctx, candidature.id, recorded)).find(
+    (name) => !notes.some((note) => ['same', 'yes'].includes(ownerAnswer(note, name, []))),
+  );
+  const council = ofPlan ?? ((notes.length === 0 && councils.length === 1 && councils[0]?.name) || '');
   const proposed = {
     council,
     project: notes[0]?.project ?? proposedSummary((await readDraftContent(ctx, candidature)).answers),
   };
   const hasCouncils = (await listOrganisations(ctx)).some(({ kind }) => kind === 'council');
-  return { candidature, notes, hasCouncils, proposed, recorded: await dossierPledges(ctx, candidature.id) };
+  return { candidature, notes, hasCouncils, proposed, recorded };
 }
 
 function NoteLinks({ visit, list }: { readonly visit: Visit; readonly list: NoteList }): VNode {

@@ -6,6 +6,7 @@ import { isOffered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { draftOf } from '../commitments/revision.rules.ts';
 import { readSupporters } from '../letters/supporters/queries.ts';
+import { linesOfPlan } from '../plan/origin.queries.ts';
 import { ownerAnswer } from './owners.rules.ts';
 import { withRequests } from './requests.rules.ts';
 import {
@@ -42,6 +43,18 @@ export async function enteredInNote(ctx: Reader, noteId: string): Promise<string
   return rows.map(({ id }) => id);
 }
 
+/** The funders that the plan calls the council, in the order of their lines. */
+export async function councilFunders(
+  ctx: Reader,
+  candidatureId: string,
+  pledges: readonly Pledge[],
+): Promise<string[]> {
+  const ids = new Set(
+    (await linesOfPlan(ctx, candidatureId)).flatMap((one) => (one.isCouncils ? one.id : [])),
+  );
+  return pledges.flatMap(({ id, owner }) => (ids.has(id) ? owner : []));
+}
+
 /** A dossier's notes. Each one's `pledges` are its council's commitments as they stand today. */
 export async function councilNotes(ctx: Reader, candidatureId: string): Promise<CouncilNote[]> {
   const { rows } = await sql<StoredNote>`
@@ -53,11 +66,13 @@ export async function councilNotes(ctx: Reader, candidatureId: string): Promise<
   const hasRequests = rows.some(({ requests }) => requests.length > 0);
   const originals = hasRequests ? await originalPledges(ctx, candidatureId) : [];
   const councils = rows.map(({ council }) => council);
+  const ofPlan = await councilFunders(ctx, candidatureId, all);
   return rows.map((note) => {
     const isOwn = ({ owner }: Pledge): boolean =>
       ['same', 'yes'].includes(ownerAnswer(note, owner, councils));
     const otherOwners = [...Map.groupBy(all, ({ owner }) => owner)].flatMap(([name, pledges]) => {
-      const answer = ownerAnswer(note, name, councils);
+      const byName = ownerAnswer(note, name, councils);
+      const answer = byName === 'unlikely' && ofPlan.includes(name) ? 'doubtful' : byName;
       return answer === 'same' ? [] : [{ name, answer, pledges }];
     });
     return {

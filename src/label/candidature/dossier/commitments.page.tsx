@@ -18,13 +18,15 @@ import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { candidatureFor } from '../../core/permissions.ts';
-import { mayAddCommitment, mayAmendCommitment } from '../../model/support-window.rules.ts';
+import type { FundingLine } from '../../model/plan.rules.ts';
+import { mayAddCommitment, mayAmendCommitment, mayStillChange } from '../../model/support-window.rules.ts';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
-import { findCandidature, pastSources } from '../candidatures/queries.ts';
+import { type Candidature, findCandidature, pastSources } from '../candidatures/queries.ts';
 import { withValidity } from '../candidatures/shown-state.rules.ts';
 import { commitmentCorrections } from '../commitments/correction.queries.ts';
 import { mayCorrectCommitment } from '../commitments/correction.rules.ts';
 import { commitmentsPath, newAmendment, newCommitment } from '../commitments/forms.page.ts';
+import { LineBadge, LineFacts } from '../commitments/line.component.tsx';
 import { commitmentWords } from '../commitments/messages.ts';
 import {
   isVoted,
@@ -36,24 +38,37 @@ import {
 import { adoptedVotes, citedResolutions, type Resolutions } from '../commitments/resolutions.queries.ts';
 import { type DossierCommitment, dossierCommitments, isCounted } from '../commitments/status.queries.ts';
 import { LetterPromiseFacts } from '../letters/letter.component.tsx';
+import { lineRequestPath } from '../letters/paths.rules.ts';
 import { pledgesForm } from '../letters/pledge.page.ts';
 import { uncountedPledges } from '../letters/pledge.queries.ts';
 import type { SignedLetter } from '../letters/queries.ts';
+import { readPlan } from '../plan/queries.ts';
 import { lowTargetWarnings } from './low-targets.component.tsx';
+
+/** The plan's funding lines, which only its team reads. */
+interface Funding {
+  readonly candidature: Candidature;
+  readonly lines: readonly FundingLine[];
+}
 
 interface CardProps {
   readonly visit: Visit;
   readonly commitment: DossierCommitment;
   readonly resolutions: Resolutions | undefined;
+  readonly funding?: Funding | undefined;
   readonly level?: 2;
 }
 
-function CardWithResolution({ resolutions, ...card }: CardProps): VNode {
+function CardWithResolution({ resolutions, funding, ...card }: CardProps): VNode {
   const { visit, commitment } = card;
   const resolution = resolutions?.get(commitment.id);
   const { reservation } = commitment;
   const showsVoted = isVoted(resolution) && commitment.now.state === 'pledged';
-  const voted = showsVoted ? <VotedBadge lang={visit.lang} /> : undefined;
+  const line = funding?.lines.find(({ id }) => id === commitment.id);
+  const ofPlan =
+    line && commitment.now.state === 'pledged' ? <LineBadge lang={visit.lang} line={line} /> : undefined;
+  const voted = ofPlan ?? (showsVoted ? <VotedBadge lang={visit.lang} /> : undefined);
+  const mayAsk = funding && mayStillChange(funding.candidature.state);
   return (
     <CommitmentCard
       {...card}
@@ -66,6 +81,13 @@ function CardWithResolution({ resolutions, ...card }: CardProps): VNode {
         )
       }
     >
+      {line && (
+        <LineFacts
+          visit={visit}
+          line={line}
+          requestPath={mayAsk ? lineRequestPath(funding.candidature.slug, line.id) : null}
+        />
+      )}
       <ResolutionLine visit={visit} resolution={resolution} />
       <ReservationLine lang={visit.lang} commitment={commitment} />
     </CommitmentCard>
@@ -79,19 +101,26 @@ export function CommitmentList({
   path,
   mayCorrect,
   resolutions,
+  funding,
 }: {
   visit: Visit;
   commitments: readonly DossierCommitment[];
   path: string | null;
   mayCorrect?: (commitment: Commitment) => boolean;
   resolutions?: Resolutions;
+  funding?: Funding;
 }) {
   const w = inLang(commitmentWords, visit.lang);
   return (
     <div class="columns">
       {commitments.map((commitment) => (
         <div class="stack" data-gap="small" key={commitment.id}>
-          <CardWithResolution visit={visit} commitment={commitment} resolutions={resolutions} />
+          <CardWithResolution
+            visit={visit}
+            commitment={commitment}
+            resolutions={resolutions}
+            funding={funding}
+          />
           {path !== null && (
             <p class="row">
               <a href={visit.href(`${path}/${commitment.id}`)}>
@@ -171,6 +200,7 @@ export async function showTeamCommitments(visit: Visit): Promise<Response> {
   const own = await candidatureFor(ctx, visit.viewer, 'commitment.manage', slug);
   const candidature = found(await findCandidature(ctx, slug));
   const commitments = await dossierCommitments(ctx, own.id);
+  const funding = { candidature, lines: (await readPlan(ctx, own.id)).funding };
   const promising = await uncountedPledges(ctx, own.id);
   const path = commitmentsPath(slug);
   const mayCorrect = (one: Commitment): boolean => mayCorrectCommitment(candidature, one);
@@ -195,6 +225,7 @@ export async function showTeamCommitments(visit: Visit): Promise<Response> {
               commitments={commitments}
               path={path}
               mayCorrect={mayCorrect}
+              funding={funding}
               resolutions={await citedResolutions(ctx, candidature, commitments)}
             />
             <MarksKey visit={visit} />
@@ -246,6 +277,7 @@ export async function showTeamCommitment(visit: Visit): Promise<Response> {
   );
   const candidature = found(await findCandidature(ctx, slug));
   const resolutions = await citedResolutions(ctx, candidature, [commitment]);
+  const funding = { candidature, lines: (await readPlan(ctx, own.id)).funding };
   const list = commitmentsPath(slug);
   return page(visit, {
     title: commitment.wording.fr,
@@ -254,7 +286,13 @@ export async function showTeamCommitment(visit: Visit): Promise<Response> {
     heading: { kicker: w.title, text: w.followTitle },
     body: (
       <>
-        <CardWithResolution visit={visit} commitment={commitment} level={2} resolutions={resolutions} />
+        <CardWithResolution
+          visit={visit}
+          commitment={commitment}
+          level={2}
+          resolutions={resolutions}
+          funding={funding}
+        />
         {mayCorrectCommitment(candidature, commitment) && (
           <p>
             <CorrectionLink

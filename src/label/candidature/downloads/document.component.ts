@@ -27,6 +27,7 @@ import { governanceWords } from '../dossier/governance/messages.ts';
 import { withAnswerKey } from '../dossier/word/keys.rules.ts';
 import { filingWords } from '../filing/messages.ts';
 import { overviewWords } from '../filing/overview.messages.ts';
+import { repeatsPromise } from '../letters/line.rules.ts';
 import { pledgeId } from '../letters/pledge.rules.ts';
 import { type Printing, pictureOf, writtenBlocks } from './answer-blocks.component.ts';
 import { attachmentName, attachmentsOf, printedSlotName } from './attachments.component.ts';
@@ -197,6 +198,7 @@ function pledgeBlocks(dossier: PrintedDossier, lang: Lang): PdfBlock[] {
   const rows = dossier.letters.flatMap((letter) => {
     const pledge = printedPledge(dossier, letter);
     if (!pledge || listed.has(pledgeId(letter))) return [];
+    if (dossier.content.commitments.some((one) => repeatsPromise(pledge, one, cents(one)))) return [];
     const amount = amountText(pledge.kind, pledge.amountCents, lang);
     return [[pledge.wording, letter.structureName, amount, formatPartialDate(pledge.due, lang)]];
   });

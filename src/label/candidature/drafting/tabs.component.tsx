@@ -21,6 +21,7 @@ interface DossierPage {
 /** In the order of the work. A tab leads to its first page. */
 const pages: readonly DossierPage[] = [
   { tab: 'plan', name: 'plan', path: 'dossier/plan' },
+  { tab: 'plan', name: 'mission', path: 'dossier/plan/equipe' },
   { tab: 'writing', name: 'tasks', path: 'dossier', covers: ['externe/appel'] },
   { tab: 'writing', name: 'write', path: 'dossier/questions' },
   { tab: 'writing', name: 'figures', path: 'dossier/chiffres' },
@@ -31,7 +32,6 @@ const pages: readonly DossierPage[] = [
   { tab: 'writing', name: 'word', path: 'dossier/word' },
   { tab: 'people', name: 'team', path: 'dossier/equipe' },
   { tab: 'people', name: 'owners', path: 'dossier/responsables' },
-  { tab: 'people', name: 'mission', path: 'suivi', only: 'here' },
   { tab: 'support', name: 'letters', path: 'dossier/lettres' },
   { tab: 'support', name: 'commitments', path: 'dossier/engagements' },
   { tab: 'support', name: 'publicPage', path: 'dossier/annonce' },
@@ -51,7 +51,7 @@ const pages: readonly DossierPage[] = [
   { tab: 'afterwards', name: 'challenge', path: 'dossier/recusations', only: 'here' },
   { tab: 'afterwards', name: 'decision', path: 'decision', only: 'here' },
   { tab: 'afterwards', name: 'thread', path: 'fil', only: 'here' },
-  { tab: 'afterwards', name: 'progress', path: 'suivi', only: 'external' },
+  { tab: 'afterwards', name: 'progress', path: 'suivi' },
 ];
 
 const tabsByPath = pages
@@ -82,7 +82,7 @@ export function dossierLinks(visit: Visit, candidature: Candidature): DossierLin
     )
     .filter(({ only }) => only !== otherKind)
     .filter(({ name }) => !['write', 'figures', 'cover', 'word'].includes(name) || isOpen)
-    .filter(({ name }) => name !== 'mission' || candidature.renews === null)
+    .filter(({ name }) => name !== 'progress' || candidature.renews === null)
     .filter(
       ({ name }) =>
         !['plan', 'talk', 'councilNote', 'publicPage'].includes(name) ||

@@ -44,7 +44,7 @@ export const lettersData: DataDeclaration = {
     },
     'label.letter_invitation': {
       plain: 'actor_slug lang declined_by',
-      text: 'structure_name',
+      text: 'structure_name funding_line',
       people: { recipient_email: { kind: 'outside', erase: { clear: 'recipient_email' }, exported: 'rows' } },
       authors: { label: 'person_id mandate_id' },
       addressFrom: 'copy',

@@ -9,6 +9,8 @@ import { promiseKinds, type TextPublication } from '../../model/deposit-content.
 import { amountField, dateField } from '../commitments/fields.component.ts';
 import type { LetterPromise } from './letter.rules.ts';
 import { type InvitationDraft, type LetterDraft, letterBodyMax } from './letter-form.rules.ts';
+import { lineWords } from './line.messages.ts';
+import type { AskedLine } from './line.rules.ts';
 import { listingWords } from './listing.messages.ts';
 import { letterWords } from './messages.ts';
 import { pledgeWords } from './pledge.messages.ts';
@@ -92,6 +94,12 @@ export const foldedPromise: FormField<LetterPromise | null> = ask.section(
   { folded: 'always', hint: pledgeWords.willBeFollowed },
 ).promiseField;
 
+/** Where a request names a funding line, the signatory must see what they confirm. */
+export function promiseFieldFor(line: AskedLine | null | undefined): FormField<LetterPromise | null> {
+  if (!line) return foldedPromise;
+  return ask.section(lineWords.section, { promiseField }, { hint: pledgeWords.willBeFollowed }).promiseField;
+}
+
 export const signerFields = {
   structureName: structureField(w.structure).named('structure'),
   signatoryName: lineField(w.name, 'NAME_REQUIRED', { autocomplete: 'name' }).named('name'),
@@ -107,11 +115,11 @@ export const listingField: FormField<boolean> = ask.tick(listingWords.agree).nam
 export type TypedLetter = Omit<LetterDraft, 'fileSha256'> & { readonly isListed: boolean };
 
 /** The text, who signs, what is promised if anything, and what may be published. */
-export function letterFields(isExternal: boolean): FormFields<TypedLetter> {
+export function letterFields(isExternal: boolean, line?: AskedLine | null): FormFields<TypedLetter> {
   return {
     ...signerFields,
     body: bodyField,
-    promise: foldedPromise,
+    promise: promiseFieldFor(line),
     isListed: listingField,
     // Only `yes` publishes.
     publication: ask

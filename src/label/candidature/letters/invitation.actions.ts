@@ -13,6 +13,7 @@ import type { SupportTables } from '../../model/tables.ts';
 import { holdCandidature, holdInvitation } from '../candidatures/locks.queries.ts';
 import type { LetterState } from './letter.rules.ts';
 import type { InvitationDraft } from './letter-form.rules.ts';
+import type { AskedLine } from './line.rules.ts';
 import { withdrawPledge } from './pledge.actions.ts';
 import { markContacts, storeRecipient } from './recipient.actions.ts';
 import { type ReminderObstacle, readRecipients } from './recipient.queries.ts';
@@ -33,7 +34,7 @@ export interface LetterInvited {
 export async function inviteLetter(
   ctx: Ctx,
   viewer: Viewer,
-  input: InvitationDraft & Mailing & { slug: string | undefined; once: string },
+  input: InvitationDraft & Mailing & { slug: string | undefined; once: string; line?: AskedLine | null },
 ): Promise<Result<LetterInvited, InviteLetterRefusal | Repeated>> {
   const candidature = await candidatureFor(ctx, viewer, 'letter.manage', input.slug);
   const at = ctx.now();
@@ -60,6 +61,7 @@ export async function inviteLetter(
           actor_slug: input.actor,
           recipient_email: input.email,
           lang: input.lang,
+          funding_line: input.line ? JSON.stringify(input.line) : null,
           ...signature(viewer, at),
         })
         .execute();

@@ -7,6 +7,7 @@ import { filedLetters } from '../candidatures/locks.queries.ts';
 import { candidatureById, isNotDeleted } from '../candidatures/queries.ts';
 import { letterDeadline } from './deadline/queries.ts';
 import type { LetterDeadline } from './deadline/rules.ts';
+import type { AskedLine } from './line.rules.ts';
 import { letterLinkKind } from './link-kind.rules.ts';
 import { readModel } from './model/queries.ts';
 import type { LetterModel } from './model/rules.ts';
@@ -24,6 +25,7 @@ export interface OpenLetterLink {
     readonly candidatureId: string;
     readonly structureName: string;
     readonly openedAt: Date | null;
+    readonly line: AskedLine | null;
     readonly isDeclined: boolean;
     /** The signatory's agreement to be on the public page, or else the one that the team recorded. */
     readonly isListed: boolean;
@@ -59,6 +61,7 @@ interface LinkRow {
   readonly id: string;
   readonly candidatureId: string;
   readonly structureName: string;
+  readonly line: AskedLine | null;
   readonly expiresAt: Date;
   readonly openedAt: Date | null;
   readonly isExternal: boolean;
@@ -68,6 +71,7 @@ interface LinkRow {
 async function readLinkRow({ db }: Pick<Ctx, 'db'>, secret: string): Promise<LinkRow | undefined> {
   const { rows } = await sql<LinkRow>`
     select invitation.id, candidature.id as "candidatureId", structure_name as "structureName", expires_at as "expiresAt",
+      funding_line as line,
       (select at from label.letter_opening where invitation_id = invitation.id) as "openedAt",
       exists (select from label.external_call where candidature_id = candidature.id and office_url is null) as "isExternal",
       exists (select from label.deposit where candidature_id = candidature.id) as "isFiled"

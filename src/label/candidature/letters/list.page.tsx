@@ -6,6 +6,7 @@ import { fieldForm } from '#kit/fields/field-form.ts';
 import { MissingMail } from '#kit/forms/mail-note.tsx';
 import { toOne } from '#kit/forms/mailed.ts';
 import { redirect } from '#kit/http/answers.ts';
+import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { EmptyState } from '#kit/ui/empty-state.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -24,6 +25,9 @@ import { invitationFields } from './fields.component.ts';
 import { attachmentWarnings } from './files/attachments.component.tsx';
 import { fileWords } from './files/messages.ts';
 import { inviteLetter } from './invitation.actions.ts';
+import { askedText, lineWords } from './line.messages.ts';
+import { findLine } from './line.queries.ts';
+import type { AskedLine } from './line.rules.ts';
 import { carryLetterLink, letterAddress, takeLetterLink } from './link-cookie.page.ts';
 import { letterWords } from './messages.ts';
 import { mergedText } from './model/fields.component.ts';
@@ -32,7 +36,7 @@ import { offerWords } from './offers/messages.ts';
 import { PersonalCount } from './offers/personal.component.tsx';
 import { countPersonalSupporters, countWaitingOffers } from './offers/queries.ts';
 import { pairQuestions } from './pairs/page.tsx';
-import { directoryTablePath, lettersPath, offersPath } from './paths.rules.ts';
+import { directoryTablePath, lettersPath, lineRequestPath, offersPath } from './paths.rules.ts';
 import { mayRecordRefusal, teamRefusals } from './refusals/page.ts';
 import { bulkWithdrawal, loadRequests, mailingOf, type Requests } from './requests/forms.page.ts';
 import { requestRefusals, requestWords } from './requests/messages.ts';
@@ -40,12 +44,21 @@ import { RequestProgress } from './requests/progress.page.tsx';
 import { copyAddress, isUnsigned } from './requests/rules.ts';
 import { requestTable } from './requests/table.page.tsx';
 
+interface Inviting {
+  readonly slug: string;
+  /** The plan's funding line that the address names. */
+  readonly line: AskedLine | null;
+}
+
+async function loadInviting({ ctx, viewer, url, params: { slug = '' } }: Visit): Promise<Inviting> {
+  const { id } = await candidatureFor(ctx, viewer, 'letter.manage', slug);
+  const lineId = url.searchParams.get('ligne');
+  return { slug, line: lineId === null ? null : found(await findLine(ctx, id, lineId)) };
+}
+
 /** Invites a signatory; each personal datum says what it is for. */
 export const invitation = fieldForm({
-  load: async ({ ctx, viewer, params: { slug = '' } }) => {
-    await candidatureFor(ctx, viewer, 'letter.manage', slug);
-    return slug;
-  },
+  load: loadInviting,
   fields: (visit: Visit) => {
     const {
       lang,
@@ -62,26 +75,28 @@ export const invitation = fieldForm({
       .askedIf(visit.site.mail !== 'none');
     return ask.group({ message, invited }).folding(letterWords.more, ['message', 'lang', 'actor']);
   },
-  form: ({ lang, site }, slug) => ({
-    path: lettersPath(slug),
-    texts: { values: { lang } },
+  form: ({ lang, site }, { slug, line }) => ({
+    path: line ? lineRequestPath(slug, line.id) : lettersPath(slug),
+    intro: line && `${askedText(line, lang)} ${lineWords.willAnswer[lang]}`,
+    texts: { values: { lang, structure: line?.funder } },
     button: {
       label: (site.mail === 'none' ? requestWords.recordOne : letterWords.invite)[lang],
       kind: 'secondary',
     },
   }),
   mails: toOne,
-  act: async (visit, slug, { values: { invited, message }, key }) =>
+  act: async (visit, { slug, line }, { values: { invited, message }, key }) =>
     inviteLetter(visit.ctx, visit.viewer, {
       ...invited,
       ...(await mailingOf(visit, message)),
       slug,
+      line,
       once: key,
     }),
   refusals: requestRefusals,
-  next: ({ secret }, visit, slug) =>
+  next: ({ secret }, visit, { slug }) =>
     redirect(visit, lettersPath(slug), carryLetterLink(visit, lettersPath(slug), secret)),
-  back: (_, slug) => lettersPath(slug),
+  back: (_, { slug }) => lettersPath(slug),
 });
 
 /** The profile that a link or a name of the team's directory means. Any other text is left for the form to judge as a slug. */
@@ -140,6 +155,19 @@ function SelectionForms({ visit, requests }: { visit: Visit; requests: Requests 
   );
 }
 
+/** Coming from a line of the plan, the team sees the form alone. */
+function lineRequestPage(visit: Visit, { candidature }: Requests, inviting: Inviting): Response {
+  const w = inLang(letterWords, visit.lang);
+  const { crumbs } = dossierFrame(visit.lang, candidature);
+  return page(visit, {
+    title: w.inviteTitle,
+    crumbs: [...crumbs, { path: lettersPath(candidature.slug), label: w.title }],
+    headers: { 'cache-control': 'private, no-store' },
+    heading: { kicker: candidature.title[visit.lang] },
+    body: <invitation.Form visit={visit} thing={inviting} />,
+  });
+}
+
 /** GET /candidatures/:slug/dossier/lettres: who was invited, who opened, who signed. */
 export async function showLetters(visit: Visit): Promise<Response> {
   const { ctx, lang } = visit;
@@ -148,6 +176,8 @@ export async function showLetters(visit: Visit): Promise<Response> {
   const { candidature, letters } = requests;
   const { slug } = candidature;
   const isOpen = mayStillChange(candidature.state);
+  const inviting = await loadInviting(visit);
+  if (isOpen && inviting.line) return lineRequestPage(visit, requests, inviting);
   const path = lettersPath(slug);
   const link = takeLetterLink(visit, path);
   const questions = await pairQuestions(visit, candidature, isOpen ? letters : []);
@@ -191,7 +221,7 @@ export async function showLetters(visit: Visit): Promise<Response> {
         {isOpen ? (
           <section aria-labelledby="invite-title">
             <h2 id="invite-title">{w.inviteTitle}</h2>
-            <invitation.Form visit={visit} thing={slug} />
+            <invitation.Form visit={visit} thing={inviting} />
           </section>
         ) : (
           <Notice kind="info" text={w.closedTeam} />

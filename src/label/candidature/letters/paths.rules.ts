@@ -2,6 +2,11 @@ export function lettersPath(slug: string): string {
   return `/candidatures/${slug}/dossier/lettres`;
 }
 
+/** Opens the form that asks for a letter, on this funding line of the plan. */
+export function lineRequestPath(slug: string, lineId: string): string {
+  return `${lettersPath(slug)}?ligne=${lineId}`;
+}
+
 export function offersPath(slug: string): string {
   return `${lettersPath(slug)}/propositions`;
 }

@@ -2,16 +2,33 @@ import type { Commitment } from '#evidence/public.ts';
 import { commitmentsOf } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { isSameOrganisation } from '#register/public.ts';
+import { lineRequests } from './line.queries.ts';
+import { promisesFunding, repeatsPromise } from './line.rules.ts';
 import { pledgeId } from './pledge.rules.ts';
 import { lettersInForce, type SignedLetter } from './queries.ts';
 import { readSupporters } from './supporters/queries.ts';
+
+/** Gives the id of a letter's commitment: the plan's line that it answers, or else its own. */
+export async function commitmentIds(
+  ctx: Pick<Ctx, 'db'>,
+  candidatureId: string,
+): Promise<(letter: SignedLetter) => string> {
+  const requests = await lineRequests(ctx, candidatureId);
+  return (letter) =>
+    (promisesFunding(letter) && requests.get(letter.invitationId)?.line.id) || pledgeId(letter);
+}
 
 /** The letters whose pledge is no commitment: it resembled one, the team withdrew it, or an earlier release stored the letter. */
 export async function uncountedPledges(ctx: Pick<Ctx, 'db'>, candidatureId: string): Promise<SignedLetter[]> {
   const commitments = await commitmentsOf(ctx, `label/candidature/${candidatureId}`);
   const counted = new Set(commitments.map(({ id }) => id));
   const letters = await lettersInForce(ctx, candidatureId);
-  return letters.filter((letter) => letter.promise !== null && !counted.has(pledgeId(letter)));
+  const idOf = await commitmentIds(ctx, candidatureId);
+  return letters.filter((letter) => {
+    const { promise, origin } = letter;
+    if (promise === null || counted.has(idOf(letter))) return false;
+    return !origin || !commitments.some((one) => repeatsPromise(promise, one, one.now.amountCents));
+  });
 }
 
 /** Those of these commitments whose publication would name a supporter who pledged by letter, and has not agreed to be named. */
@@ -24,9 +41,10 @@ export async function unnamedPledges(ctx: Ctx, commitments: readonly Commitment[
     const letters = (await lettersInForce(ctx, candidatureId)).filter(
       (letter) => letter.promise && !names.some((name) => isSameOrganisation(name, letter.structureName)),
     );
+    const idOf = await commitmentIds(ctx, candidatureId);
     unnamed.push(
       ...own.filter(({ id, owner }) =>
-        letters.some((letter) => pledgeId(letter) === id || isSameOrganisation(owner, letter.structureName)),
+        letters.some((letter) => idOf(letter) === id || isSameOrganisation(owner, letter.structureName)),
       ),
     );
   }

@@ -23,6 +23,8 @@ import { letterFields, type TypedLetter } from './fields.component.ts';
 import { fileWords } from './files/messages.ts';
 import { DataUse, LetterProof, LetterSheet } from './letter.component.tsx';
 import type { LetterDraft } from './letter-form.rules.ts';
+import { askedText, lineWords } from './line.messages.ts';
+import { askedPromise } from './line.rules.ts';
 import { findLetterLink, type LetterLink, type OpenLetterLink } from './link.queries.ts';
 import { consentWords } from './listing.messages.ts';
 import { ownListing } from './listing.page.ts';
@@ -51,6 +53,11 @@ export function LetterAsk({ visit, link }: { visit: Visit; link: OpenLetterLink 
         {candidature.isFiled ? w.alreadyFiled : w.willBeAttached}{' '}
         {candidature.oneSignatoryPerStructure === 'yes' && ruleOne}
       </p>
+      {invitation.line && (
+        <p>
+          <strong>{askedText(invitation.line, lang)}</strong> {lineWords.confirm[lang]}
+        </p>
+      )}
       {model.summary.fr !== '' && (
         <section class="panel">
           <h2 class="panel-title">{w.project}</h2>
@@ -100,7 +107,7 @@ const letter: DeclaredForm<Writing> = fieldForm({
   fields: (_, { link, stage }) =>
     ask
       .group({
-        ...letterFields(link.candidature.isExternal),
+        ...letterFields(link.candidature.isExternal, link.invitation.line),
         step: ask.hidden(),
         version: ask.hidden(),
       })
@@ -276,7 +283,8 @@ export const showLetterLink: Screen = async (visit) => {
     current && !current.fileSha256
       ? current.body
       : withOrganisation(textIn(link.model.body, visit.lang), invitation.structureName);
-  const values = { ...invitation, ...current, body };
+  const promise = invitation.line && askedPromise(invitation.line);
+  const values = { ...invitation, promise, ...current, body };
   return letterFormPage(visit, { link, version: current?.version ?? 0, values, stage: 'form' });
 };
 

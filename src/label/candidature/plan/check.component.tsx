@@ -8,6 +8,7 @@ import { supportPermissions } from '../../core/permissions.ts';
 import type { Plan } from '../../model/plan.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import type { Candidature } from '../candidatures/queries.ts';
+import { lineRequestPath } from '../letters/paths.rules.ts';
 import { type PlanRemark, planRemarks } from './check.rules.ts';
 import { remarkWords } from './page.messages.ts';
 import { planForms, planPath } from './paths.rules.ts';
@@ -45,6 +46,7 @@ function Remark({ visit, slug, remark }: Props & { readonly remark: PlanRemark }
     );
   }
   const { kind, records } = remark;
+  const only = records.length === 1 ? records[0] : undefined;
   return (
     <li>
       {w[kind]}{' '}
@@ -52,7 +54,8 @@ function Remark({ visit, slug, remark }: Props & { readonly remark: PlanRemark }
         .slice(0, namesMax)
         .map(({ id, name }, rank) => [rank > 0 && ', ', link(planPath(slug, id), name)])}
       {records.length > namesMax && ` ${w.others(records.length - namesMax)}`}.{' '}
-      {kind === 'noLetter' && link(`/candidatures/${slug}/dossier/lettres`, w.askLetter)}
+      {kind === 'noLetter' &&
+        link(only ? lineRequestPath(slug, only.id) : `${planPath(slug)}#financeurs`, w.askLetter)}
       {kind === 'noVote' && link(`/candidatures/${slug}/dossier/notes`, w.prepareNote)}
     </li>
   );

@@ -31,7 +31,7 @@ function balanceRemarks(plan: Plan): PlanRemark[] {
 }
 
 /** The team's own income needs no letter, and a council answers by its vote. */
-function lacksLetter(line: FundingLine): boolean {
+export function lacksLetter(line: FundingLine): boolean {
   const isWritten = isSecured(line) && !(line.state === 'promised' && line.isStatedByTeam);
   return !isWritten && line.state !== 'toVote' && line.funderKind !== 'own' && line.funderKind !== 'council';
 }

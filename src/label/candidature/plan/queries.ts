@@ -2,11 +2,12 @@ import { sql } from 'kysely';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { colleges } from '../../model/governance.rules.ts';
-import { type FundingLine, isSecured, type Plan, type PlanAction } from '../../model/plan.rules.ts';
+import type { FundingLine, Plan, PlanAction } from '../../model/plan.rules.ts';
 import { type DossierCommitment, dossierCommitments, isCounted } from '../commitments/status.queries.ts';
 import { findGovernance } from '../dossier/governance/queries.ts';
 import { type CommitmentDetails, fundingOf, isFunding, targetOf } from './commitment.rules.ts';
 import { type PlanDraft, type PlanHead, planYears } from './draft.rules.ts';
+import { completedDetails } from './origin.queries.ts';
 import { fundingStates } from './state.queries.ts';
 import { readTeamAndPlace } from './team/queries.ts';
 
@@ -45,8 +46,9 @@ export async function readPlanDraft(ctx: Reader, candidatureId: string): Promise
   const actions = await readActions(ctx, candidatureId, false);
   const commitments = (await dossierCommitments(ctx, candidatureId)).filter(isCounted);
   const actionIds = new Set(actions.map(({ id }) => id));
+  const completed = await completedDetails(ctx, candidatureId, commitments.filter(isFunding), details);
   const detailsOf = ({ id }: DossierCommitment): CommitmentDetails => {
-    const saved = details[id] ?? {};
+    const saved = completed[id] ?? {};
     return actionIds.has(saved.actionId ?? '') ? saved : { ...saved, actionId: null };
   };
   return {
@@ -67,7 +69,7 @@ async function readFunding(ctx: Reader, candidatureId: string, draft: StoredPlan
   const states = await fundingStates(ctx, candidatureId, commitments);
   return draft.funding.map(({ statedState, statedDay, mayBeNamed, ...line }) => {
     const state = present(states.get(line.id), 'each funding line has a state');
-    return { ...line, ...state, isNamedInPublic: mayBeNamed || isSecured(state) };
+    return { ...line, ...state };
   });
 }
 

@@ -14,14 +14,16 @@ import {
   type PlanAction,
   type PlanAmount,
 } from '../../model/plan.rules.ts';
+import { lineRequestPath } from '../letters/paths.rules.ts';
 import { targetText } from './blocks.component.ts';
 import { planBlockWords } from './blocks.messages.ts';
 import { Cell, type Grid, type GridRow, RowFaults } from './cell.component.tsx';
 import { newActionRow, newLineRow } from './cell-names.rules.ts';
 import { type CellRecord, cellTexts } from './cells.rules.ts';
+import { lacksLetter } from './check.rules.ts';
 import { newAction, newFundingLine, yearOf } from './draft.rules.ts';
 import { fundingStateNames } from './messages.ts';
-import { columnWords, planWords } from './page.messages.ts';
+import { columnWords, planWords, remarkWords } from './page.messages.ts';
 import { planPath } from './paths.rules.ts';
 import { type Balance, centsWithoutYear, type PlanSums } from './sums.rules.ts';
 
@@ -288,7 +290,17 @@ function LineRow({ line, ...props }: Props & { readonly line?: FundingLine }): V
       <td>
         <Cell grid={grid} row={row} column="funderKind" />
       </td>
-      <td>{line && <State line={line} lang={grid.lang} />}</td>
+      <td>
+        {line && <State line={line} lang={grid.lang} />}{' '}
+        {line && grid.posted && lacksLetter(line) && (line.state !== 'asked' || line.isStatedByTeam) && (
+          <small>
+            <a href={view.visit.href(lineRequestPath(view.slug, line.id))}>
+              {remarkWords.askLetter[grid.lang]}
+              <span class="visually-hidden"> ({line.funder})</span>
+            </a>
+          </small>
+        )}
+      </td>
       <AmountCells {...props} row={row} amount={line?.amount} />
     </EditedRow>
   );

@@ -4,7 +4,7 @@ import { lifePermissions } from '../../core/permissions.ts';
 import { downloadProof, followCommitmentScreens } from './commitment.page.tsx';
 import { publication, showEngagementDocument } from './engagement-document.page.tsx';
 import { newMeeting, redirectToFollowUp, showFollowUp } from './list.page.tsx';
-import { missionForm } from './mission/form.page.ts';
+import { votesForm } from './mission/votes.page.ts';
 
 const followUpWrite = those(lifePermissions, 'follow-up.write');
 
@@ -19,6 +19,6 @@ export const followUpRoutes: readonly Route[] = [
   at('GET', '/sujets/label/candidature/:id/suivi', everybody(), redirectToFollowUp, {
     steady: true,
   } as const),
-  ...form('/candidatures/:slug/suivi/mission', followUpWrite, missionForm),
+  ...form('/candidatures/:slug/suivi/votes', followUpWrite, votesForm),
   ...form('/candidatures/:slug/suivi/:id', followUpWrite, followCommitmentScreens),
 ];

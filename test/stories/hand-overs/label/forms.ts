@@ -263,15 +263,36 @@ export const forms = {
     route: '/candidatures/:slug/depot',
     fields: { attests: unmarked('Nothing is filed without it.', true) },
   },
-  mission: {
-    route: '/candidatures/:slug/suivi/mission',
+  leader: {
+    route: `${dossier}/plan/equipe/:id`,
     fields: {
-      leaderName: marked('Violette Yucca', mission),
-      leaderTitle: marked('Déléguée Acacia', mission),
-      leaderSince: marked('2026-07', mission, 'juillet 2026'),
+      title: marked('Déléguée Acacia', mission),
+      line: marked('Douze ans à Genêt', teamOnly),
+      status: unmarked('It chooses the words around the date.', 'filled'),
+      since: marked('2026-07', mission, 'juillet 2026'),
+      leads: unmarked('It puts the post on the mission’s page.', true),
       source: marked('Communiqué Bouleau', mission),
       url: marked('https://cedre.invalid/', mission),
+      name: marked('Violette Yucca', mission),
+      agreed: unmarked('No name is stored without it.', true),
+      files: unmarked('A picture has no text.'),
+    },
+  },
+  place: {
+    route: `${dossier}/plan/equipe`,
+    fields: {
+      name: unmarked('Left blank, it is the profile’s.'),
+      area: marked('2537', mission),
+      opening: marked('2028-06', mission, 'juin 2028'),
+      provider: marked('Foncière Myrtille', mission),
       building: marked('halle-zephyr', mission, building),
+      alt: unmarked('It describes the picture.'),
+      files: unmarked('A picture has no text.'),
+    },
+  },
+  votes: {
+    route: '/candidatures/:slug/suivi/votes',
+    fields: {
       'resolution-:id': unmarked('It brings the outside vote’s marked values to the mission’s page.'),
     },
   },

@@ -102,12 +102,14 @@ export async function setUpMission(world: World, filler: Filler, { lead, path }:
   await recordResolution(lead, path, { assembly: council, number: 'D-2', date: '2026-11-23' });
   const votes = await storedRows(world, 'council.outside_vote');
   const own = String(votes.find(({ id }) => id !== earlier)?.['id']);
-  const page = await lead.get(`${path}/suivi/mission`);
+  await filler.fill(lead, 'leader', `${path}/dossier/plan/equipe/nouveau`);
+  await filler.fill(lead, 'place', `${path}/dossier/plan/equipe`);
+  const page = await lead.get(`${path}/suivi/votes`);
   const form = page.form(missionWords.save);
   const answers = {
     [form.named(String(forms.councilPledge.fields.wording.value))]: earlier,
     [form.named(String(forms.note.fields['pledges-1-wording'].value))]: own,
   };
-  await filler.fill(lead, 'mission', page.path, { answers });
+  await filler.fill(lead, 'votes', page.path, { answers });
   (await lead.send((await lead.get(`${path}/engagements`)).form(engagementWords.publish))).withStatus(200);
 }

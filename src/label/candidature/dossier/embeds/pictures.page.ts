@@ -8,6 +8,8 @@ import { dossierWords } from '../../../core/dossier.messages.ts';
 import { filesOfAssets, filesOfBlock, type ShownFile, shownFile } from '../../../model/rich-answer.rules.ts';
 import { ownDossier } from '../../candidatures/access.page.ts';
 import type { Candidature } from '../../candidatures/queries.ts';
+import { readLocalTeam } from '../../plan/team/queries.ts';
+import { planPictures } from '../../plan/team/rules.ts';
 import { embedsOf } from '../answers/rules.ts';
 import { readAnswers } from '../draft.queries.ts';
 import { findPreviewPicture } from '../word/queries.ts';
@@ -52,6 +54,7 @@ export async function draftPicture(
   const files = filesOfAssets(
     assets.filter(({ kind, content }) => !('id' in content) || isShown(kind, content.id)),
   );
+  files.push(...planPictures(await readLocalTeam(ctx, candidature.id)));
   if (files.some(({ id }) => id === params['image'])) return pictureResponse(visit, files);
   const champions = isShown('block', championsId) ? await findBlock(ctx, candidature, [], championsId) : null;
   const blocks = [...(champions ? [champions] : []), ...(await readOverview(ctx, candidature))];

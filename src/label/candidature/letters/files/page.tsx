@@ -20,9 +20,11 @@ import { letterCopy } from '../copies/document.component.ts';
 import { copyWords } from '../copies/messages.ts';
 import { copyUrl, toLinkHolder } from '../copies/page.ts';
 import { deadlineText } from '../deadline/messages.ts';
-import { foldedPromise, lineField, listingField, signerFields } from '../fields.component.ts';
+import { lineField, listingField, promiseFieldFor, signerFields } from '../fields.component.ts';
 import { DataUse } from '../letter.component.tsx';
 import type { StoredLetter } from '../letter.rules.ts';
+import { requestedLine } from '../line.queries.ts';
+import { type AskedLine, askedPromise } from '../line.rules.ts';
 import type { OpenLetterLink } from '../link.queries.ts';
 import { listingWords } from '../listing.messages.ts';
 import { letterWords } from '../messages.ts';
@@ -76,10 +78,10 @@ export const downloadOwnPdf: Screen = async (visit) => {
 export const signatoryUpload: ActScreens = fieldScreens({
   load: openLink,
   files: pdfLimits,
-  fields: (_: Visit, { letters }: OpenLetterLink) => ({
+  fields: (_: Visit, { invitation, letters }: OpenLetterLink) => ({
     ...signerFields,
     isListed: listingField,
-    promise: foldedPromise,
+    promise: promiseFieldFor(invitation.line),
     version: ask.version(),
     files: pdfField(letters[0]),
   }),
@@ -100,7 +102,7 @@ export const signatoryUpload: ActScreens = fieldScreens({
         </p>
       ),
       after: <DataUse visit={visit} isExternal={candidature.isExternal} />,
-      values: { ...invitation, ...current },
+      values: { ...invitation, promise: invitation.line && askedPromise(invitation.line), ...current },
       hidden: { version: String(current?.version ?? 0) },
       button: fileWords.save[lang],
     };
@@ -128,6 +130,7 @@ interface Target {
   readonly request?: TeamLetter;
   readonly current?: StoredLetter | undefined;
   readonly isFiled?: boolean;
+  readonly line?: AskedLine | null;
 }
 
 async function loadTarget(visit: Visit): Promise<Target> {
@@ -139,7 +142,7 @@ async function loadTarget(visit: Visit): Promise<Target> {
   );
   const [current] = await letterVersions(ctx, request.invitationId);
   const isFiled = (await filedLetters(ctx.db, candidature.id)).has(current?.id ?? '');
-  return { candidature, request, current, isFiled };
+  return { candidature, request, current, isFiled, line: await requestedLine(ctx, request.invitationId) };
 }
 
 function whyClosed({ lang }: Visit, { candidature, current, isFiled }: Target): string | undefined {
@@ -152,20 +155,20 @@ function whyClosed({ lang }: Visit, { candidature, current, isFiled }: Target): 
 export const teamUpload: ActScreens = fieldScreens({
   load: loadTarget,
   files: pdfLimits,
-  fields: ({ site }: Visit, { current }: Target) => ({
+  fields: ({ site }: Visit, { current, line }: Target) => ({
     structureName: signerFields.structureName,
     signatoryName: lineField(fileWords.name, 'REQUIRED', { autocomplete: 'off' }).named('name'),
     capacity: lineField(fileWords.capacity, 'REQUIRED', { autocomplete: 'off' }),
     email: ask.email(letterWords.email, { hint: fileWords.emailHint, autocomplete: 'off' }).optional(),
     copy: ask.tick(copyWords.withUpload).askedIf(site.mail !== 'none'),
     isListed: ask.tick(listingWords.agreed).named('listed'),
-    promise: foldedPromise,
+    promise: promiseFieldFor(line),
     version: ask.version(),
     files: pdfField(current),
   }),
   page: (visit, target) => {
     const w = inLang(fileWords, visit.lang);
-    const { candidature, request, current } = target;
+    const { candidature, request, current, line } = target;
     return {
       title: current ? w.correct : w.add,
       lead: w.lead,
@@ -174,6 +177,7 @@ export const teamUpload: ActScreens = fieldScreens({
       closed: whyClosed(visit, target) ?? null,
       values: {
         ...request,
+        promise: line && askedPromise(line),
         ...current,
         email: request?.signatoryEmail ?? null,
         isListed: request?.consent === 'listed',

@@ -20,6 +20,8 @@ import { candidatureById } from '../../candidatures/queries.ts';
 import { deadlineText, deadlineWords } from '../deadline/messages.ts';
 import { letterDeadline } from '../deadline/queries.ts';
 import { requestLifetime } from '../deadline/rules.ts';
+import { askedText, lineWords } from '../line.messages.ts';
+import { lineRequests } from '../line.queries.ts';
 import { letterLinkKind } from '../link-kind.rules.ts';
 import { letterTopic } from '../mail-topic.queries.ts';
 import { letterWords } from '../messages.ts';
@@ -57,18 +59,21 @@ async function mailWriter(
   const reader = { db: readOnly(tx), now: (): Date => at };
   const { title, carrier } = found(await candidatureById(reader, candidatureId));
   const deadline = await letterDeadline(reader, candidatureId);
+  const requests = await lineRequests(reader, candidatureId);
   return ({ invitationId, structureName: structure, email, lang, isReminder }) => {
     const w = inLang(letterWords, lang);
     const link = newLink(letterLinkKind, at, requestLifetime(deadline));
     const address = mailing.publicUrl + addressIn(lang, `/lettres/${link.secret}`);
     const [greeting, own] = splitGreeting(withOrganisation(mailing.message ?? '', structure));
     const request = w.mailBody({ carrier, candidature: title[lang], structure, link: address }).trimEnd();
+    const line = requests.get(invitationId)?.line;
+    const asked = line && `${askedText(line, lang)} ${lineWords.confirm[lang]}`;
     const by = deadline && deadline.daysLeft >= 0 ? deadlineWords.inSubject[lang](deadline.text[lang]) : '';
     const message = {
       recipient: email,
       lang,
       subject: (isReminder ? w.mailReminderSubject : w.mailSubject)(title[lang]) + by,
-      body: [greeting, deadlineText(deadline, lang), own, request, mailing.signature?.[lang]]
+      body: [greeting, deadlineText(deadline, lang), own, request, asked, mailing.signature?.[lang]]
         .filter(Boolean)
         .join('\n\n'),
       about: [aboutLink(link), mailAbout(letterTopic, invitationId)],

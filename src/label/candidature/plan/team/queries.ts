@@ -1,41 +1,31 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { PartialDate } from '#kit/dates/partial-date.ts';
-import { findScope } from '#people/public.ts';
-import { findActor, survivorOf } from '#register/public.ts';
-import type { Plan, PlanPlace } from '../../../model/plan.rules.ts';
+import type { Plan } from '../../../model/plan.rules.ts';
+import type { LocalTeam, TeamPost } from './rules.ts';
 
-interface Row {
-  readonly name: string | null;
-  readonly title: string | null;
-  readonly since: PartialDate | null;
-  readonly building: string | null;
-  readonly organisationId: string;
+type Reader = Pick<Ctx, 'db'>;
+
+interface Row extends Omit<LocalTeam, 'posts'> {
+  readonly posts: readonly Omit<TeamPost, 'name' | 'portrait'>[];
+  readonly holders: readonly (Pick<TeamPost, 'name' | 'portrait'> & { readonly postId: string })[];
 }
 
-async function readPlace(ctx: Pick<Ctx, 'db'>, { building, organisationId }: Row): Promise<PlanPlace | null> {
-  const territory = building && (await findScope(ctx, 'territory', organisationId));
-  if (!building || !territory) return null;
-  const reader = { db: ctx.db, territory };
-  const profile = await findActor(reader, (await survivorOf(reader, building)) ?? building);
-  return (
-    profile && { name: profile.actor.name, squareMetres: null, opening: null, provider: null, picture: null }
-  );
+export async function readLocalTeam(ctx: Reader, candidatureId: string): Promise<LocalTeam> {
+  const { rows } = await sql<Row>`select posts, holders, place, building_slug as building
+    from label.local_team where candidature_id = ${candidatureId}`.execute(ctx.db);
+  const [row] = rows;
+  if (!row) return { posts: [], place: null, building: null };
+  const posts = row.posts.map((post) => {
+    const holder = row.holders.find(({ postId }) => postId === post.id);
+    return { ...post, name: holder?.name ?? null, portrait: holder?.portrait ?? null };
+  });
+  return { posts, place: row.place, building: row.building };
 }
 
 export async function readTeamAndPlace(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Reader,
   candidatureId: string,
 ): Promise<Pick<Plan, 'posts' | 'place'>> {
-  const { rows } = await sql<Row>`
-    select leader_name as name, leader_title as title, leader_since as since, building_slug as building,
-      organisation_id as "organisationId"
-    from label.local_team join label.candidature on id = candidature_id where id = ${candidatureId}`.execute(
-    ctx.db,
-  );
-  const [row] = rows;
-  if (!row) return { posts: [], place: null };
-  const { name, title, since } = row;
-  const leader = { id: candidatureId, line: '', isFilled: name !== null, since, name, portrait: null };
-  return { posts: title === null ? [] : [{ ...leader, title }], place: await readPlace(ctx, row) };
+  const { posts, place } = await readLocalTeam(ctx, candidatureId);
+  return { posts: posts.map(({ isLeader: _isLeader, source: _source, ...post }) => post), place };
 }

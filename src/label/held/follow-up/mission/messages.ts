@@ -5,28 +5,22 @@ export const missionWords = {
     en: 'The local team’s leader has not been entered.',
   },
   name: { fr: 'Nom', en: 'Name' },
-  nameHint: {
-    fr: 'Ce nom est public dès que la candidature l’est. Prévenez la personne.',
-    en: 'This name is public as soon as the application is. Let the person know.',
-  },
   role: { fr: 'Fonction', en: 'Job title' },
   since: { fr: 'En poste depuis', en: 'In post since' },
+  toRecruit: { fr: 'à recruter', en: 'to be recruited' },
+  planned: { fr: 'Prise de poste prévue', en: 'Planned start' },
   source: { fr: 'Source', en: 'Source' },
   unknown: { fr: 'non connu', en: 'unknown' },
   building: { fr: 'Le totem et ses occupants', en: 'The building and its occupants' },
   noBuilding: { fr: 'Aucun bâtiment n’est renseigné.', en: 'No building has been entered.' },
   place: { fr: 'Bâtiment', en: 'Building' },
-  placeHint: {
-    fr: 'Choisissez un lieu public de l’annuaire, après l’y avoir ajouté au besoin. Ses occupants sont les acteurs qui ont un lien « installé à » vers lui.',
-    en: 'Choose a public place from the directory, after adding it there if needed. Its occupants are the organisations with a “located at” link to it.',
-  },
-  addBuilding: { fr: 'Ajouter un bâtiment à l’annuaire', en: 'Add a building to the directory' },
+  area: { fr: 'Surface', en: 'Floor area' },
+  provider: { fr: 'Mis à disposition par', en: 'Provided by' },
   addOccupant: { fr: 'Ajouter un occupant', en: 'Add an occupant' },
   addOccupantHint: {
     fr: 'Cochez-le dans le tableau, choisissez « Lier à une organisation », puis « installé à » et ce bâtiment.',
     en: 'Tick it in the table, choose “Link to an organisation”, then “located at” and this building.',
   },
-  none: { fr: 'Aucun', en: 'None' },
   town: { fr: 'Commune', en: 'Town' },
   opened: { fr: 'Ouverture', en: 'Opened' },
   closed: { fr: 'Fermeture', en: 'Closed' },
@@ -40,6 +34,10 @@ export const missionWords = {
   resolutions: {
     fr: 'Délibération qui a voté chaque engagement',
     en: 'The resolution that voted each commitment',
+  },
+  nothingToLink: {
+    fr: 'Il faut une délibération adoptée et un engagement pour les relier.',
+    en: 'There must be an adopted resolution and a commitment to link.',
   },
   noResolution: { fr: 'Aucune', en: 'None' },
   presumed: {

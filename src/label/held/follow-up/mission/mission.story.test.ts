@@ -5,10 +5,12 @@ import { eraseAddress } from '../../../../../test/harness/community-steps.ts';
 import { addLabelled, addPromise } from '../../../../../test/harness/life-steps.ts';
 import { sqlOn } from '../../../../../test/harness/other-file.ts';
 import { recordResolution } from '../../../../../test/harness/pledge-steps.ts';
+import type { Answers } from '../../../../../test/harness/seen-form.ts';
 import { storedRow } from '../../../../../test/harness/stored.ts';
 import { filled } from '../../../../../test/harness/wording.ts';
 import { story } from '../../../../../test/harness/world.ts';
 import { resolutionWords } from '../../../candidature/commitments/resolution.messages.ts';
+import { teamWords } from '../../../candidature/plan/team/messages.ts';
 import { engagementWords, followUpWords } from '../messages.ts';
 import { missionWords as w } from './messages.ts';
 
@@ -16,13 +18,17 @@ story('the mission’s page names its leader and the public occupants of its bui
   const page = '/candidatures/digital-grenoble-2014/suivi';
   const dossier = { candidature_id: exampleId('candidature/digital-grenoble-2014') };
   const lead = await world.enter('mandate/territory-lead');
-  const save = async (answers: Record<string, string>) =>
-    (await lead.send((await lead.follow(await lead.get(page), w.edit)).form(w.save), answers)).withStatus(
-      200,
+  const team = await lead.follow(await lead.get(page), w.edit);
+  const save = async (answers: Answers) => {
+    const form = (await lead.get(`${team.path}/${exampleId('post/digital-grenoble-2014/leader')}`)).form(
+      teamWords.save,
     );
+    (await lead.send(form, answers)).withStatus(200);
+    return lead.get(page);
+  };
   const person = await storedRow(world, 'people.person', { id: exampleId('person/territory-editor') });
   const leaderName = String(person['name']);
-  await save({ leaderName, leaderTitle: 'Directrice', leaderSince: '2015', building: 'totem-grenoble' });
+  await save({ name: leaderName, agreed: true, title: 'Directrice', since: '2015' });
   const anybody = world.visitor();
   const resolution = await anybody.get(
     `/sujets/council/deliberation/${exampleId('deliberation/soutien-digital-grenoble-2014')}`,
@@ -31,19 +37,20 @@ story('the mission’s page names its leader and the public occupants of its bui
     .shows(leaderName, resolutionWords.presumed)
     .lacks(w.edit, w.addOccupant);
   (await lead.follow(await lead.get(page), w.addOccupant)).withStatus(200);
-  (await lead.follow(await lead.get(`${page}/mission`), w.addBuilding)).withStatus(200);
+  (await lead.follow(team, teamWords.addBuilding)).withStatus(200);
   shown.find('region', w.building).shows('Cowork in Grenoble').lacks('Orange');
 
   const hide = (slug: string) =>
     sqlOn(world, `update register.actor set visibility = 'team' where slug = $1`, [slug]);
   await hide('cowork-in-grenoble');
-  (await save({ leaderSince: '2016' })).find('region', w.building).lacks('Cowork');
+  (await save({ since: '2016' })).find('region', w.building).lacks('Cowork');
   await hide('totem-grenoble');
-  (await save({ leaderSince: '2017' })).shows(w.noBuilding);
+  await lead.send((await lead.get(team.path)).form(teamWords.savePlace), { area: '900' });
+  (await save({ since: '2017' })).shows(w.noBuilding);
   await eraseAddress(world, String(person['email']));
   assert.partialDeepStrictEqual(await storedRow(world, 'label.local_team', dossier), {
-    leader_name: null,
-    leader_title: 'Directrice',
+    holders: [],
+    posts: [{ title: 'Directrice' }],
     building_slug: 'totem-grenoble',
   });
 });
@@ -56,20 +63,19 @@ story('the team links a pledge to its resolution, which others see once it is pu
   await recordResolution(lead, base, { assembly: 'Armor', number: 'D-7' });
   const vote = String((await storedRow(world, 'council.outside_vote'))['id']);
   const save = async (answers: Record<string, string>) =>
-    lead.send((await lead.get(`${base}/suivi/mission`)).form(w.save), answers);
+    lead.send((await lead.get(`${base}/suivi/votes`)).form(w.save), answers);
   (await save({})).shows(resolutionWords.presumed, followUpWords.unpublished);
   (await save({ [`resolution-${id}`]: 'none' })).lacks('D-7');
   (await save({ [`resolution-${id}`]: vote })).lacks(resolutionWords.presumed);
 
   const office = await world.enter('mandate/programme-office');
-  (await office.get(`${base}/suivi/mission`)).lacks('Payer deux postes');
-  (await office.post(`${base}/suivi/mission`, { [`resolution-${id}`]: 'none', once: 'office' })).lacks(
+  (await office.get(`${base}/suivi/votes`)).lacks('Payer deux postes');
+  (await office.post(`${base}/suivi/votes`, { [`resolution-${id}`]: 'none', once: 'office' })).lacks(
     'Payer deux postes',
   );
   assert.equal((await findCommitment(world.ctx, id))?.resolutionId, vote);
   const neighbour = await world.enter('mandate/territory-lead');
-  assert.equal((await neighbour.post(`${base}/suivi/mission`, { leaderName: 'X' })).status, 404);
-  assert.equal((await lead.post(`${base}/suivi/mission`, { building: 'totem-grenoble' })).status, 422);
+  assert.equal((await neighbour.post(`${base}/suivi/votes`, { [`resolution-${id}`]: 'none' })).status, 404);
 
   (await world.visitor().get(`${base}/suivi`)).lacks('Payer deux postes');
   await lead.send((await lead.get(`${base}/engagements`)).form(engagementWords.publish), {});
@@ -89,7 +95,14 @@ story('a leader keeps their name when a namesake from another territory is erase
       `${id}@exemple.invalid`,
       id,
     ]);
-  await lead.send((await lead.get('/candidatures/essai/suivi/mission')).form(w.save), { leaderName });
+  const form = (await lead.get('/candidatures/essai/dossier/plan/equipe/nouveau')).form(teamWords.save);
+  await lead.send(form, {
+    title: 'Direction',
+    status: 'filled',
+    leads: true,
+    name: leaderName,
+    agreed: true,
+  });
   await eraseAddress(world, `${namesake}@exemple.invalid`);
   assert.equal((await storedRow(world, 'people.person', { id: namesake }))['name'], null);
   (await world.visitor().get('/candidatures/essai/suivi')).shows(leaderName);

@@ -1,28 +1,10 @@
-import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Scope } from '#kit/context/scope.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { earliestDay, type PartialDate } from '#kit/dates/partial-date.ts';
+import { earliestDay } from '#kit/dates/partial-date.ts';
 import { findScope } from '#people/public.ts';
 import { type Actor, type ActorRelation, findActor, isClosedOn, survivorOf } from '#register/public.ts';
-
-export interface LocalTeam {
-  readonly leaderName: string | null;
-  readonly leaderTitle: string | null;
-  readonly leaderSince: PartialDate | null;
-  /** Its slug in the directory. */
-  readonly building: string | null;
-  readonly source: { readonly name: string; readonly url: string | null } | null;
-}
-
-export async function readLocalTeam(ctx: Pick<Ctx, 'db'>, candidatureId: string): Promise<LocalTeam> {
-  const { rows } = await sql<LocalTeam>`
-    select leader_name as "leaderName", leader_title as "leaderTitle", leader_since as "leaderSince",
-      building_slug as building, source
-    from label.local_team where candidature_id = ${candidatureId}`.execute(ctx.db);
-  return rows[0] ?? { leaderName: null, leaderTitle: null, leaderSince: null, building: null, source: null };
-}
 
 export interface Building {
   readonly territory: Scope;
