@@ -178,6 +178,7 @@ async function readCases(world: World): Promise<Record<string, Case>> {
         hiddenRecord(daily.application, team),
       ],
     },
+    plans: { secrets: [hiddenRecord(draft, ['ailleurs-lead'])] },
     awards: { secrets: [hiddenRecord(filed, [])] },
     deliberations: { secrets: [hiddenRecord(deliberation, members)] },
   };

@@ -39,6 +39,7 @@ const missions = ['/international/missions', '/international/nouvelle-mission', 
 const callList = ['/appels', '/nouvel-appel'];
 const applications = [
   '/candidatures',
+  '/api/v1/plans',
   '/lettres',
   '/lectures',
   '/engagements',

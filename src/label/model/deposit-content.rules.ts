@@ -7,6 +7,7 @@ import type { CallContent, Mark } from './call-content.rules.ts';
 import type { GovernanceContent } from './governance.rules.ts';
 import type { NamedLabel } from './label-request.rules.ts';
 import { overviewLines } from './overview.rules.ts';
+import type { Plan } from './plan.rules.ts';
 import type { FiledQuestionnaire } from './questionnaire.rules.ts';
 import type { AnswerBlock, Cover, RichAnswer } from './rich-answer.rules.ts';
 import { plainAnswer } from './rich-answer-text.rules.ts';
@@ -61,6 +62,8 @@ export interface DepositContent {
   readonly recommendations?: readonly DepositRecommendation[];
   /** The steering body, where the team composed one. Absent otherwise, as in what was filed before it existed (JRY-04). */
   readonly governance?: GovernanceContent;
+  /** Absent before release 0.12, and where the team has not started one. */
+  readonly plan?: Plan;
   /** Absent where the call has no typed question. */
   readonly questionnaire?: FiledQuestionnaire;
   readonly cover?: Cover;
@@ -176,6 +179,7 @@ export interface DraftToFreeze {
   readonly commitments: readonly DepositCommitment[];
   readonly recommendations?: readonly DepositRecommendation[];
   readonly governance?: GovernanceContent | null;
+  readonly plan?: Plan | null;
   readonly questionnaire?: FiledQuestionnaire | null;
   readonly label?: NamedLabel | null;
   readonly cover?: Cover;
@@ -193,6 +197,7 @@ export type Frozen = Pick<
   | 'commitments'
   | 'recommendations'
   | 'governance'
+  | 'plan'
   | 'questionnaire'
   | 'cover'
   | 'label'
@@ -250,12 +255,13 @@ export function frozenPart(draft: DraftToFreeze): Frozen {
   };
 }
 
-type LaterPart = 'recommendations' | 'governance' | 'questionnaire' | 'cover' | 'label';
+type LaterPart = 'recommendations' | 'governance' | 'plan' | 'questionnaire' | 'cover' | 'label';
 
 /** What versions did not hold at first: absent, they are written, and hashed, as before it could be there (JRY-04). */
 function since({
   recommendations = [],
   governance,
+  plan,
   questionnaire,
   cover,
   label,
@@ -263,6 +269,7 @@ function since({
   return {
     ...(recommendations.length > 0 && { recommendations }),
     ...(governance && { governance }),
+    ...(plan && { plan }),
     ...(questionnaire && { questionnaire }),
     ...(cover && { cover }),
     ...(label && { label }),

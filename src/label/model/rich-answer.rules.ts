@@ -87,6 +87,7 @@ export interface Illustrated {
   readonly answers: readonly { readonly rich?: RichAnswer }[];
   readonly cover?: Cover;
   readonly overview?: readonly AnswerBlock[];
+  readonly plan?: { readonly place: { readonly picture: ImageFile | null } | null };
 }
 
 export function blocksOf({ answers }: Illustrated): AnswerBlock[] {
@@ -98,6 +99,7 @@ export function blocksOf({ answers }: Illustrated): AnswerBlock[] {
 export function filesOf(content: Illustrated): ShownFile[] {
   return [
     ...(content.cover ? [shownFile(content.cover, 'jpeg')] : []),
+    ...(content.plan?.place?.picture ? [shownFile(content.plan.place.picture, 'jpeg')] : []),
     ...content.answers.flatMap(({ rich }) => rich?.images ?? []).map((one) => shownFile(one, 'jpeg', one.id)),
     ...[...blocksOf(content), ...(content.overview ?? [])].flatMap(filesOfBlock),
   ];

@@ -4,6 +4,7 @@ import { registrationResource } from '#events/api/registrations.page.ts';
 import { registrants } from '#events/public.ts';
 import { awardResource } from '#funding/api/awards.page.ts';
 import type { Resource } from '#kit/api/resource.ts';
+import { planResource } from '#label/api/plans.page.ts';
 import { actorResource, columnResource } from '#register/directory/api/actors.page.ts';
 import { contactResource } from '#register/directory/api/contacts.page.ts';
 import { factResource } from '#register/directory/api/facts.page.ts';
@@ -37,6 +38,7 @@ export const resources: readonly Resource[] = [
   cohortResource,
   callResource,
   applicationResource,
+  planResource,
   awardResource,
   deliberationResource,
 ];

@@ -60,6 +60,7 @@ export async function readDossierFile(visit: Visit, dossier: PrintedDossier): Pr
     ],
     questionnaire: await readQuestionnaire(ctx, dossier),
     governance: content.governance ? { ...content.governance, seats: [...content.governance.seats] } : null,
+    ...(content.plan && { plan: content.plan }),
     commitments: content.commitments.map(({ votes, ...one }) => ({
       ...one,
       kind: one.kind as CommitmentKind,

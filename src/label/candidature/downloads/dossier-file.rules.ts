@@ -12,6 +12,7 @@ import { answerMax, reasonMax } from '../dossier/answers/rules.ts';
 import { seatGroupsMax } from '../dossier/governance/form.rules.ts';
 import { letterFile } from '../letters/files/rules.ts';
 import { letterBodyMax } from '../letters/letter-form.rules.ts';
+import { planShape } from '../plan/shape.rules.ts';
 import { illustrationsShape, picturesIn } from './illustrations.rules.ts';
 
 export const dossierFileName = 'dossier.json';
@@ -191,6 +192,8 @@ export const dossierFileShape = z.object({
       means: z.partialRecord(z.enum(measureKeys), z.number().min(0)),
     })
     .nullable(),
+  // Its funding lines and targets have the ids of `commitments`.
+  plan: planShape.exactOptional(),
   commitments: listOf(commitment, (one) => one.id),
   letters: listOf(letter, (one) => one.invitationId),
   // By `invitationId`. A letter's `publication` is hashed, so a later refusal is given apart.

@@ -25,7 +25,8 @@ export function illustrationsOf(
 ): Illustrations | undefined {
   const answers = content.answers.flatMap(({ question, rich }) => (rich ? { key: question, ...rich } : []));
   const { cover, overview = [] } = content;
-  if (answers.length === 0 && !cover && overview.length === 0) return undefined;
+  const building = content.plan?.place?.picture;
+  if (answers.length === 0 && !cover && !building && overview.length === 0) return undefined;
   const named = (
     file: LogoFile | null | undefined,
     format: ShownFile['format'],
@@ -46,6 +47,7 @@ export function illustrationsOf(
     picture: named(mapImage(block, look), 'jpeg'),
     logos: (block.logos ?? []).map((logo) => named(logo, 'png')),
   });
+  const place = named(building, 'jpeg');
   const coverPicture = named(cover, 'jpeg');
   return {
     answers: answers.map(({ key, text }) => ({ key, ...withLayoutsApart(text) })),
@@ -60,6 +62,7 @@ export function illustrationsOf(
     cover: cover && coverPicture ? { picture: coverPicture, alt: cover.alt, credit: cover.credit } : null,
     colour: look.colour,
     logo: named(look.logo, 'png'),
+    ...(place && { place }),
   };
 }
 

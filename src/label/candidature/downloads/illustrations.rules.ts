@@ -76,6 +76,8 @@ export const illustrationsShape = z.object({
     .regex(/^#[0-9a-f]{6}$/i)
     .nullable(),
   logo: picture.nullable(),
+  /** Of the plan's building. */
+  place: picture.optional(),
 });
 
 export type Illustrations = z.output<typeof illustrationsShape>;
@@ -83,12 +85,13 @@ export type FilePicture = z.output<typeof picture>;
 
 export function picturesIn(illustrations: Illustrations | undefined): FilePicture[] {
   if (!illustrations) return [];
-  const { images, blocks, overview = [], cover, logo } = illustrations;
+  const { images, blocks, overview = [], cover, logo, place } = illustrations;
   const all = [
     ...images.map((one) => one.picture),
     ...[...blocks, ...overview].flatMap((one) => [one.picture, ...one.logos]),
     cover?.picture,
     logo,
+    place,
   ];
   return [
     ...new Map(all.flatMap((one) => (one ? [[one.sha256 + one.filename, one] as const] : []))).values(),

@@ -15,6 +15,7 @@ import type {
 } from '../../model/deposit-content.rules.ts';
 import type { GovernanceContent } from '../../model/governance.rules.ts';
 import type { NamedLabel } from '../../model/label-request.rules.ts';
+import type { Plan } from '../../model/plan.rules.ts';
 import { overviewLines } from '../../model/overview.rules.ts';
 import type { Cover } from '../../model/rich-answer.rules.ts';
 
@@ -37,6 +38,7 @@ export interface VersionDifference {
   readonly letters: readonly Changed<Letter>[];
   readonly commitments: readonly Changed<DepositCommitment>[];
   readonly governance: Changed<GovernanceContent> | null;
+  readonly plans: readonly Changed<Plan>[];
   readonly replies: readonly Difference[];
   readonly covers: readonly Changed<Cover>[];
   readonly labels: readonly Changed<NamedLabel>[];
@@ -67,6 +69,7 @@ export function compareVersions(before: ComparedVersion, after: ComparedVersion)
     ),
     commitments: changes(before.commitments, after.commitments, (one) => one.id),
     governance: governance ?? null,
+    plans: changes(before.plan ? [before.plan] : [], after.plan ? [after.plan] : [], () => 'plan'),
     covers: changes(before.cover ? [before.cover] : [], after.cover ? [after.cover] : [], () => 'cover'),
     // A version filed before release 0.9 does not hold its label.
     labels: before.label && after.label ? changes([before.label], [after.label], () => 'label') : [],

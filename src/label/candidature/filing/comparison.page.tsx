@@ -18,6 +18,9 @@ import { WordDifference } from '../../core/word-difference.component.tsx';
 import type { CallContent } from '../../model/call-content.rules.ts';
 import { slotName } from '../../model/completeness.rules.ts';
 import { type DepositCommitment, type Filled, frozenPart } from '../../model/deposit-content.rules.ts';
+import type { Plan } from '../../model/plan.rules.ts';
+import { planBlockWords } from '../plan/blocks.messages.ts';
+import { linesBeyond } from '../plan/lines.component.ts';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { findDeposit, listDeposits } from '../candidatures/deposits.queries.ts';
 import { fileCrumbs, publicCrumbs } from '../candidatures/navigation.component.tsx';
@@ -56,6 +59,7 @@ export function VersionDifferences({ visit, call, difference }: VersionDifferenc
       <LabelDifference visit={visit} difference={difference} />
       <SummaryDifference visit={visit} difference={difference} />
       <OverviewDifference visit={visit} difference={difference} />
+      <PlanDifference visit={visit} difference={difference} />
       <Kind name={fillingWords.questionnaire[lang]} id="questionnaire" count={replies.length}>
         {replies.map(({ where, was, now }, rank) => (
           <article key={rank}>
@@ -209,6 +213,26 @@ function OverviewDifference({ visit, difference }: Omit<VersionDifferencesProps,
     <Kind name={overviewWords.title[lang]} id="overview" count={difference.overviews.length}>
       {difference.overviews.map((one) => (
         <Both key={one.key} visit={visit} change={one} say={(text) => <TypedText text={text[lang]} />} />
+      ))}
+    </Kind>
+  );
+}
+
+function PlanDifference({ visit, difference }: Omit<VersionDifferencesProps, 'call'>): VNode {
+  const { lang } = visit;
+  const text = (plan: Plan | null, other: Plan | null): string | null =>
+    linesBeyond(plan, other, lang)
+      .map((line) => `${line.name} – ${line.text}`)
+      .join('\n') || null;
+  return (
+    <Kind name={planBlockWords.plan[lang]} id="plan" count={difference.plans.length}>
+      {difference.plans.map(({ key, before, after }) => (
+        <Both
+          key={key}
+          visit={visit}
+          change={{ key, before: text(before, after), after: text(after, before) }}
+          say={(lines) => <TypedText text={lines} />}
+        />
       ))}
     </Kind>
   );

@@ -12,7 +12,7 @@ export const filingData: DataDeclaration = {
       authors: { label: 'person_id mandate_id' },
       files: {
         hashes: [
-          `jsonb_path_query(jsonb_build_array(content -> 'answers', content -> 'cover', content -> 'overview', look), 'strict $.**.sha256') #>> '{}'`,
+          `jsonb_path_query(jsonb_build_array(content -> 'answers', content -> 'cover', content -> 'overview', content -> 'plan', look), 'strict $.**.sha256') #>> '{}'`,
         ],
         name: {
           fr: ['image de dossier déposé', 'images de dossier déposé'],

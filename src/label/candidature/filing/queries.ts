@@ -41,6 +41,8 @@ import { findGovernance } from '../dossier/governance/queries.ts';
 import { projectSummary } from '../letters/model/queries.ts';
 import { lettersToPrint } from '../letters/pairs/queries.ts';
 import type { SignedLetter } from '../letters/queries.ts';
+import { filedPlan } from '../plan/filed.rules.ts';
+import { readPlan } from '../plan/queries.ts';
 import { earlierValues } from './earlier-values.rules.ts';
 
 /** The recommendations still open, with the team's answer: what the next deposit lists (LBL-10). Unanswered: `how` is null. */
@@ -133,6 +135,7 @@ export async function readWrittenPart(ctx: Ctx, candidature: Candidature): Promi
       questionnaire: draft.questionnaire ? filedQuestionnaire(draft.questionnaire) : null,
       recommendations: await openRecommendations(ctx, candidature.id),
       governance: governance !== null && isDeclared(governance) ? governance : null,
+      plan: filedPlan(await readPlan(ctx, candidature.id)),
       label: chosenLabel(content, candidature.variant),
     },
   };

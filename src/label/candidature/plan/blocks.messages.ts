@@ -1,6 +1,9 @@
 import { counted } from '#kit/base/grammar.ts';
 
 export const planBlockWords = {
+  plan: { fr: 'Le projet', en: 'The project' },
+  ambition: { fr: 'Ambition', en: 'Ambition' },
+  place: { fr: 'Le lieu', en: 'The building' },
   summary: { fr: 'Le projet en chiffres', en: 'The project in figures' },
   overYears: {
     fr: (years: number) => (years > 0 ? `sur ${counted(years, 'fr', 'an')}` : 'de dépenses'),
