@@ -116,7 +116,7 @@ function firstSteps(
         file = make();
       },
       run: async ({ lead }) => {
-        const columns = await sendOwnFile(lead, file, `${name === 'facts' ? 'faits' : 'liste'}.csv`);
+        const columns = await sendOwnFile(lead, file, `${name.endsWith('facts') ? 'faits' : 'liste'}.csv`);
         pages.set(name, columns);
         return () => assert.match(columns.path, /\/colonnes/, columns.text);
       },
@@ -172,6 +172,7 @@ function factJobs(pages: Pages, count: number): MeasuredJob[] {
         return () => void done.form(importStepsWords.undo);
       },
     },
+    ...firstSteps(pages, 'again-facts', size, ['facts-writing'], () => factsFile(count)),
     {
       name: 'export-facts',
       size,
