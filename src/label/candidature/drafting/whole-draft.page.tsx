@@ -21,6 +21,7 @@ import { DossierCover } from '../filing/cover.component.tsx';
 import { FrozenAnswers, FrozenSupport } from '../filing/deposit-content.component.tsx';
 import { DossierOverview } from '../filing/overview.component.tsx';
 import { overviewWords } from '../filing/overview.messages.ts';
+import { FrozenPlan } from '../filing/plan.component.tsx';
 import { readFiling } from '../filing/queries.ts';
 import { SummaryFact } from '../filing/territory-and-votes.component.tsx';
 import { draftingWords } from './messages.ts';
@@ -70,6 +71,7 @@ export const showWholeDraft: Screen = async (visit) => {
         <DossierOverview {...shared} images={draftImages(slug)}>
           {mayStillChange(state) && <FindingsHint visit={visit} />}
         </DossierOverview>
+        <FrozenPlan {...shared} images={draftImages(slug)} />
         <VersionLabelAndRules lang={lang} call={call.content} content={content} />
         <FrozenAnswers
           {...shared}

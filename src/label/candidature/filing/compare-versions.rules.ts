@@ -15,8 +15,8 @@ import type {
 } from '../../model/deposit-content.rules.ts';
 import type { GovernanceContent } from '../../model/governance.rules.ts';
 import type { NamedLabel } from '../../model/label-request.rules.ts';
-import type { Plan } from '../../model/plan.rules.ts';
 import { overviewLines } from '../../model/overview.rules.ts';
+import type { Plan } from '../../model/plan.rules.ts';
 import type { Cover } from '../../model/rich-answer.rules.ts';
 
 /** One thing before and after; null where it was not there. */

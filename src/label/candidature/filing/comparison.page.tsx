@@ -19,8 +19,6 @@ import type { CallContent } from '../../model/call-content.rules.ts';
 import { slotName } from '../../model/completeness.rules.ts';
 import { type DepositCommitment, type Filled, frozenPart } from '../../model/deposit-content.rules.ts';
 import type { Plan } from '../../model/plan.rules.ts';
-import { planBlockWords } from '../plan/blocks.messages.ts';
-import { linesBeyond } from '../plan/lines.component.ts';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { findDeposit, listDeposits } from '../candidatures/deposits.queries.ts';
 import { fileCrumbs, publicCrumbs } from '../candidatures/navigation.component.tsx';
@@ -31,6 +29,8 @@ import { FigureProof, figureText } from '../dossier/figures/figure.component.tsx
 import { DeclaredGovernance } from '../dossier/governance/governance.component.tsx';
 import { modelWords } from '../letters/model/messages.ts';
 import { langOf, textIn } from '../letters/model/rules.ts';
+import { planBlockWords } from '../plan/blocks.messages.ts';
+import { linesBeyond } from '../plan/lines.component.ts';
 import {
   type Changed,
   type ComparedVersion,

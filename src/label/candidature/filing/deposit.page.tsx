@@ -29,6 +29,7 @@ import { nameAsFiled } from './filed-version.queries.ts';
 import { laterVotes } from './later-votes.component.tsx';
 import { comparisonWords, filingWords } from './messages.ts';
 import { DossierOverview } from './overview.component.tsx';
+import { FrozenPlan } from './plan.component.tsx';
 import { territoryAndVotes } from './territory-and-votes.component.tsx';
 
 /** The submitted version at this address, for its team and for those who examine it. */
@@ -102,6 +103,7 @@ export const showDeposit: Screen = async (visit) => {
         {await territoryAndVotes(visit, candidature.id, deposit)}
         {await laterVotes(visit, candidature.id, deposit.at)}
         <DossierOverview visit={visit} content={deposit.content} images={`${folder}/images`} notes={notes} />
+        <FrozenPlan visit={visit} content={deposit.content} images={`${folder}/images`} />
         <VersionLabelAndRules
           lang={lang}
           call={call.content}

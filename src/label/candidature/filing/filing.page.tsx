@@ -36,6 +36,7 @@ import { MissingList } from './missing-items.component.tsx';
 import { OldFigures } from './old-figures.page.tsx';
 import { oldFigures } from './old-figures.queries.ts';
 import { DossierOverview } from './overview.component.tsx';
+import { FrozenPlan } from './plan.component.tsx';
 import { printWarningList } from './print-warnings.component.tsx';
 import { filingDoor, readFiling, unchangedVersion } from './queries.ts';
 import { SummaryFact } from './territory-and-votes.component.tsx';
@@ -130,6 +131,7 @@ export const showFiling: Screen = async (visit) => {
           </dl>
         )}
         <DossierOverview {...shown} />
+        <FrozenPlan {...shown} />
         <VersionLabelAndRules lang={lang} call={call.content} content={content} />
         <FrozenAnswers {...shown} call={call.content} />
         <FrozenSupport visit={visit} slug={slug} content={content} />

@@ -18,7 +18,8 @@ function joined(...parts: readonly (string | null | false | undefined)[]): strin
 }
 
 function amountText(amount: PlanAmount, lang: Lang): string {
-  const text = (totalCents: number | null): string => valueText(totalOf([{ totalCents, byYear: {} }]), lang, 'full');
+  const text = (totalCents: number | null): string =>
+    valueText(totalOf([{ totalCents, byYear: {} }]), lang, 'full');
   const years = Object.entries(amount.byYear).map(([year, cents]) => `${text(cents)} (${year})`);
   return joined(text(amount.totalCents), ...years);
 }
@@ -26,13 +27,22 @@ function amountText(amount: PlanAmount, lang: Lang): string {
 export function planLines(plan: Plan, lang: Lang): PlanLine[] {
   const w = planBlockWords;
   const date = (day: PartialDate | null): string | null => day && formatPartialDate(day, lang);
-  const actionOf = (id: string | null): string | undefined => plan.actions.find((one) => one.id === id)?.title;
+  const actionOf = (id: string | null): string | undefined =>
+    plan.actions.find((one) => one.id === id)?.title;
   const { place } = plan;
   const lines = [
     { name: w.ambition[lang], text: joined(plan.ambition, ...plan.priorities) },
     ...plan.actions.map(({ title, description, priority, lead, start, end, cost, finding }) => ({
       name: title,
-      text: joined(amountText(cost, lang), lead, date(start), date(end), priority, finding?.title, description),
+      text: joined(
+        amountText(cost, lang),
+        lead,
+        date(start),
+        date(end),
+        priority,
+        finding?.title,
+        description,
+      ),
     })),
     ...plan.targets.map((target) => ({
       name: joined(w.target[lang], actionOf(target.actionId)),

@@ -19,7 +19,9 @@ const cents = z.int().min(0);
 const image = z.object({ sha256: z.string().regex(/^[0-9a-f]{64}$/), width: z.int(), height: z.int() });
 
 const amount = z.object({
-  totalCents: cents.nullable().describe('Null if it is unknown. What it has beyond `byYear` belongs to no year'),
+  totalCents: cents
+    .nullable()
+    .describe('Null if it is unknown. What it has beyond `byYear` belongs to no year'),
   byYear: z.record(z.string().regex(/^\d{4}$/), cents),
 });
 
@@ -85,6 +87,9 @@ export const planShape = z.object({
   targets: z.array(target).max(commitmentsMax).readonly(),
   funding: z.array(fundingLine).max(commitmentsMax).readonly(),
   posts: z.array(post).max(100).readonly(),
-  board: z.array(z.object({ college: text, seats: z.int() })).max(100).readonly(),
+  board: z
+    .array(z.object({ college: text, seats: z.int() }))
+    .max(100)
+    .readonly(),
   place: place.nullable(),
 }) satisfies z.ZodType<Plan>;

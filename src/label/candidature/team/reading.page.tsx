@@ -12,6 +12,7 @@ import { FrozenGovernance } from '../dossier/governance/governance.component.tsx
 import { VersionLabelAndRules } from '../dossier/governance/label-request.component.tsx';
 import { FrozenAnswers, FrozenSupport } from '../filing/deposit-content.component.tsx';
 import { DossierOverview } from '../filing/overview.component.tsx';
+import { FrozenPlan } from '../filing/plan.component.tsx';
 import { readFiling } from '../filing/queries.ts';
 import { teamWords } from './messages.ts';
 import { openReading } from './reading-links.actions.ts';
@@ -65,6 +66,7 @@ export const showReading: Screen = async (visit) => {
     body: (
       <>
         <DossierOverview {...shared} images={`/lectures/${secret}/images`} />
+        <FrozenPlan {...shared} images={`/lectures/${secret}/images`} />
         <VersionLabelAndRules lang={lang} call={candidature.call.content} content={content} />
         <FrozenAnswers {...shared} images={`/lectures/${secret}/images`} call={candidature.call.content} />
         <FrozenSupport {...shared} />

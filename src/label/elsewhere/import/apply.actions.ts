@@ -24,6 +24,7 @@ import { type Changes, readPlan } from './changes.queries.ts';
 import type { ImportReport } from './fit.rules.ts';
 import { importedAssets } from './illustrations.actions.ts';
 import { importWords } from './messages.ts';
+import { importedPlacePicture, writeImportedPlan } from './plan.actions.ts';
 import { appliedImports, type DossierImport, findImport, type Upload } from './queries.ts';
 import type { ImportTables } from './tables.ts';
 import { readTargets, type Target } from './target.queries.ts';
@@ -66,6 +67,7 @@ export async function applyImport(
   };
   const assets = await importedAssets(ctx, upload);
   if (!assets) return refuse('PREVIEW_STALE');
+  const picture = await importedPlacePicture(ctx, upload);
   return runAction<Applied, 'PREVIEW_STALE' | Repeated>(ctx, {
     allowed: those(labelPermissions, 'candidature.open'),
     once: null,
@@ -90,6 +92,9 @@ export async function applyImport(
       const slug = await openTarget({ ...visit, ctx: held }, tx, confirmed, changes);
       const author = { candidature_id: target.id, ...signature(viewer, ctx.now()) };
       await writeChanges(tx, author, changes, importWords.reason[lang]);
+      const writer = { candidatureId: target.id, at: author.at, addedBy: `person/${author.person_id}` };
+      if (changes.plan && !(await writeImportedPlan(tx, writer, changes.plan, picture)))
+        return refuse('PREVIEW_STALE');
       await storeModel(tx, target.id, { importedSummary: upload.file.summary ?? null });
       // A cover that was changed here stays until the file brings another.
       await storeAssets(

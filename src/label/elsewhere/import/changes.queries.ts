@@ -20,6 +20,7 @@ import { attachmentKey } from './archive.queries.ts';
 import { type Fit, fitToCall } from './fit.rules.ts';
 import { brandingHash, importedText } from './illustrations.rules.ts';
 import { type LabelChange, readLabelChange } from './label.queries.ts';
+import { type PlanImport, readPlanImport } from './plan.queries.ts';
 import { appliedImports, type Upload } from './queries.ts';
 import { readSupportChanges, type SupportChanges } from './support.queries.ts';
 import type { Target } from './target.queries.ts';
@@ -45,6 +46,7 @@ export interface Changes extends SupportChanges {
   /** Set when the cover, the colour or the logo is not that of the last import. */
   readonly branding: string | null;
   readonly label: LabelChange | null;
+  readonly plan: PlanImport | null;
   readonly addedPieces: readonly Piece[];
   readonly removedPieces: readonly DepositPiece[];
   readonly blanks: readonly { readonly slot: string; readonly reason: string }[];
@@ -60,6 +62,8 @@ export interface Plan {
   readonly fit: Fit;
   readonly changes: Changes;
   readonly isLabelLeftOut: boolean;
+  /** The file's plan breaks a rule of this site's. */
+  readonly isPlanLeftOut: boolean;
   readonly askedQuestionnaire: Questionnaire | undefined;
   /** Signed by organisations that already have a letter here, where the call takes only one. */
   readonly refusedLetters: Upload['file']['letters'];
@@ -79,11 +83,13 @@ export async function readPlan(ctx: Ctx, upload: Upload, target: Target): Promis
   const typed = draft.questionnaire?.typed ?? null;
   const askedQuestionnaire =
     target.kind === 'draft' ? draft.questionnaire?.asked : target.call.content.questionnaire;
-  const { refusedLetters, ...support } = await readSupportChanges(ctx, upload, target, fit);
+  const { refusedLetters, importedIds, ...support } = await readSupportChanges(ctx, upload, target, fit);
   const branding = illustrations ? brandingHash(illustrations) : null;
   const label = await readLabelChange(ctx, upload.file, target);
+  const plan = await readPlanImport(ctx, target.id, upload.file.plan, importedIds);
   const changes: Changes = {
     ...support,
+    plan: plan === 'left_out' ? null : plan,
     label: label === 'left_out' ? null : label,
     answers: answerChanges(upload, fit, draft),
     branding: branding === brandingAmong(await readAssets(ctx, target.id))?.importedAs ? null : branding,
@@ -98,7 +104,14 @@ export async function readPlan(ctx: Ctx, upload: Upload, target: Target): Promis
         ? { content: questionnaire, before: typed }
         : null,
   };
-  return { fit, changes, askedQuestionnaire, refusedLetters, isLabelLeftOut: label === 'left_out' };
+  return {
+    fit,
+    changes,
+    askedQuestionnaire,
+    refusedLetters,
+    isLabelLeftOut: label === 'left_out',
+    isPlanLeftOut: plan === 'left_out',
+  };
 }
 
 function answerChanges({ file }: Upload, fit: Fit, draft: SavedDraft): Changes['answers'] {

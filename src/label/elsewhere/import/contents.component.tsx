@@ -2,6 +2,8 @@ import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { type DossierFile, documentsIn } from '../../candidature/downloads/dossier-file.rules.ts';
+import { planBlockWords } from '../../candidature/plan/blocks.messages.ts';
+import { planLines } from '../../candidature/plan/lines.component.ts';
 import type { ReportLine } from './fit.rules.ts';
 import { importWords } from './messages.ts';
 import { commitmentLine, fileFigureText, Lines, seatLines, typedLines } from './report.component.tsx';
@@ -18,6 +20,7 @@ export function FileContents({ file, lang }: { readonly file: DossierFile; reado
   const parts: Record<string, readonly ReportLine[]> = {
     [w.answers]: [...answers, ...typedLines(file.questionnaire)],
     [w.figures]: file.figures.map((one) => ({ name: one.name[lang], text: fileFigureText(one, lang) })),
+    ...(file.plan && { [planBlockWords.plan[lang]]: planLines(file.plan, lang) }),
     [w.governance]: file.governance ? seatLines(file.governance, lang) : [],
     [w.commitments]: file.commitments.map((one) =>
       commitmentLine(

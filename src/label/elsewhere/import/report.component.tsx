@@ -16,6 +16,7 @@ import { resolutionWords } from '../../candidature/commitments/resolution.messag
 import { figureText, type SaidFigure } from '../../candidature/dossier/figures/figure.component.tsx';
 import type { DossierFile } from '../../candidature/downloads/dossier-file.rules.ts';
 import { frozenFigure } from '../../candidature/filing/queries.ts';
+import { linesBeyond } from '../../candidature/plan/lines.component.ts';
 import { labelRequestWords } from '../../core/label-request.messages.ts';
 import { type GovernanceContent, holders } from '../../model/governance.rules.ts';
 import type { NamedLabel } from '../../model/label-request.rules.ts';
@@ -105,6 +106,7 @@ function replacedLines(changes: Changes, lang: Lang): ReportLine[] {
     })),
     ...typedLines(questionnaire?.before).filter((line) => !kept.has(JSON.stringify(line))),
     ...(governance?.before ? seatLines(governance.before, lang) : []),
+    ...(changes.plan ? linesBeyond(changes.plan.before, changes.plan.content, lang) : []),
     ...changes.commitments.flatMap(({ before }) => (before ? commitmentLine(before, lang) : [])),
     ...letters.map((one) => ({ name: one.structureName, text: one.body })),
     ...votes.map((one) => ({ name: one.assembly.name, text: one.wording[lang] })),
@@ -118,6 +120,7 @@ export function reportOf(file: DossierFile, plan: Plan, lang: Lang): ImportRepor
     replaced: replacedLines(plan.changes, lang),
     leftOut: [
       ...(plan.isLabelLeftOut ? labelLines(file.label, lang) : []),
+      ...(plan.isPlanLeftOut ? linesBeyond(file.plan ?? null, null, lang) : []),
       ...answers.unplaced.map((one) => ({ name: one.name[lang], text: one.blankReason ?? one.text })),
       ...figures.unplaced.map((one) => ({ name: one.name[lang], text: fileFigureText(one, lang) })),
       ...documents.unplaced.flatMap(({ name, blankReason: text }) =>

@@ -51,19 +51,22 @@ export interface SupportChanges {
 
 type Refused = { readonly refusedLetters: FileLetter[] };
 
+/** This site's id for each commitment of the file that is imported. */
+type LocalIds = { readonly importedIds: ReadonlyMap<string, string> };
+
 export async function readSupportChanges(
   ctx: Ctx,
   upload: Upload,
   target: Target,
   fit: Fit,
-): Promise<SupportChanges & Refused> {
+): Promise<SupportChanges & Refused & LocalIds> {
   const { file } = upload;
   const letters = await letterChanges(ctx, upload, target);
   const refused = new Set(letters.refusedLetters.map((one) => pledgeId(homeLetter(file, one))));
   const commitments = file.commitments.filter(({ id }) => !refused.has(id));
   return {
     ...letters,
-    commitments: await commitmentChanges(ctx, { ...file, commitments }, target.id, fit),
+    ...(await commitmentChanges(ctx, { ...file, commitments }, target.id, fit)),
     votes: await voteChanges(ctx, upload, target.id),
   };
 }
@@ -121,7 +124,7 @@ async function commitmentChanges(
   file: DossierFile,
   candidatureId: string,
   fit: Fit,
-): Promise<CommitmentChange[]> {
+): Promise<Pick<SupportChanges, 'commitments'> & LocalIds> {
   const homeIds = await homeCommitmentIds(ctx, candidatureId);
   const localIds = new Map<string, string>([
     ...file.letters.map(
@@ -138,6 +141,7 @@ async function commitmentChanges(
   const indicators = new Map(fit.figures.placed.map(({ given, place }) => [given.key, place.key]));
   const changes: CommitmentChange[] = [];
   const inFile: CommitmentDraft[] = [];
+  const importedIds = new Map<string, string>();
   for (const { id: homeId, amountCents, target, isProposed = false, ...given } of file.commitments) {
     const key = importedKey(candidatureId, homeId);
     const id = localIds.get(homeId) ?? nameBasedId(key);
@@ -150,13 +154,14 @@ async function commitmentChanges(
     };
     unmatched.delete(id);
     inFile.push(draft);
+    importedIds.set(homeId, id);
     if (!before || !isUnchangedBy(before, draft)) changes.push({ id, key, draft, before });
   }
   // One that was typed on both sites gives way to the file's, so that it counts once.
   for (const [id, before] of unmatched)
     if (homeIds.has(id) || inFile.some((one) => comparePledges(one, before) === 'same'))
       changes.push({ id, draft: null, before });
-  return changes;
+  return { commitments: changes, importedIds };
 }
 
 async function voteChanges(

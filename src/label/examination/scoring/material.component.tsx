@@ -16,6 +16,7 @@ import {
 } from '../../candidature/filing/deposit-content.component.tsx';
 import { laterVotes } from '../../candidature/filing/later-votes.component.tsx';
 import { DossierOverview } from '../../candidature/filing/overview.component.tsx';
+import { FrozenPlan } from '../../candidature/filing/plan.component.tsx';
 import { territoryAndVotes } from '../../candidature/filing/territory-and-votes.component.tsx';
 import { modelWords } from '../../candidature/letters/model/messages.ts';
 import { langOf, textIn } from '../../candidature/letters/model/rules.ts';
@@ -50,6 +51,11 @@ export async function reviewMaterial(visit: Visit, file: ReviewedFile): Promise<
         {rank === 0 && summary && (
           <Card title={modelWords.summary[lang]}>
             <TypedText text={textIn(summary, lang)} lang={langOf(summary, lang)} />
+          </Card>
+        )}
+        {rank === 0 && deposit?.content.plan && (
+          <Card>
+            <FrozenPlan {...frozen} content={deposit.content} />
           </Card>
         )}
         <Card id={`c-${criterion.key}`} title={`${criterion.key}. ${criterion.name[lang]}`}>
