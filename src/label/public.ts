@@ -2,7 +2,7 @@
 export { assignInput, calibrateInput } from '#jury/public.ts';
 export { labelListing } from './call/calls/listing.queries.ts';
 export { type Call, findCall, listCalls } from './call/calls/queries.ts';
-export { openAnnouncements } from './candidature/campaign/queries.ts';
+export { listAnnounced, openAnnouncements } from './candidature/campaign/queries.ts';
 export { type DepositStub, listDeposits } from './candidature/candidatures/deposits.queries.ts';
 export { candidatureHistory, type RecordedStep } from './candidature/candidatures/history.queries.ts';
 export { presentSiteOf } from './candidature/candidatures/origin.queries.ts';

@@ -1,5 +1,6 @@
 // What an answer of syntax 2 shows besides its text.
 import type { Said } from '#kit/base/i18n.ts';
+import type { Block } from '#kit/blocks/block.ts';
 import type { ImageFile } from '#kit/files/stored-image.ts';
 import type { DirectoryBlock } from '#register/public.ts';
 
@@ -16,6 +17,8 @@ export interface LogoFile {
 export interface AnswerBlock extends Omit<DirectoryBlock, 'kind'> {
   readonly id: string;
   readonly kind: DirectoryBlock['kind'] | 'champions';
+  /** A block of the plan is drawn from this. Its texts are for the readers of plain text. */
+  readonly described?: Said<Block>;
   /** One for each champion. */
   readonly logos?: readonly (LogoFile | null)[];
   /** A map that came from another site has this JPEG, and no SVG. */
@@ -67,6 +70,9 @@ export const logoSize = { width: 440, height: 224, format: 'png' } as const;
 
 /** Starts the id of a block that another site counted. It is never counted again. */
 export const importedPrefix = 'imported-';
+
+/** Starts the id of a block of the plan. */
+export const planPrefix = 'plan-';
 
 export function fileId({ sha256 }: LogoFile): string {
   return sha256.slice(0, 16);

@@ -1,4 +1,5 @@
 // What the last deposit of each candidature holds, for the office's list. Never a draft.
+
 import { type RawBuilder, sql } from 'kysely';
 import { type Piece, piecesBySubject } from '#evidence/public.ts';
 import { cached, subjectsAfter } from '#journal/public.ts';
@@ -8,7 +9,9 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { among } from '#kit/db/parameters.ts';
 import type { Answers } from '#kit/questionnaire/answers.ts';
 import type { Questionnaire } from '#kit/questionnaire/definition.ts';
+import { type PlanSums, planSums } from '../candidature/plan/sums.rules.ts';
 import type { DepositContent, DepositPiece } from '../model/deposit-content.rules.ts';
+import type { Plan } from '../model/plan.rules.ts';
 
 type Db = Pick<Ctx, 'db'>;
 
@@ -71,6 +74,17 @@ export const typedAnswers: (ctx: Db) => Promise<TypedAnswers> = cached({
   update: async (before, since, ctx) => {
     const ids = (await subjectsAfter(ctx, since)).map((one) => one.replace('label/candidature/', ''));
     return withDeposits(ctx, before, among('candidature_id', ids.filter(isId)));
+  },
+});
+
+/** By candidature, for those that filed a plan. Checks no right. */
+export const depositedPlanSums: (ctx: Db) => Promise<ReadonlyMap<string, PlanSums>> = cached({
+  dependsOn: ['label/candidature'],
+  load: async (ctx: Db) => {
+    const { rows } = await sql<{ id: string; plan: Plan }>`
+      select candidature_id as id, content -> 'plan' as plan
+      from ${lastDeposits(sql`true`)} and content -> 'plan' is not null`.execute(ctx.db);
+    return new Map(rows.map(({ id, plan }) => [id, planSums(plan)]));
   },
 });
 

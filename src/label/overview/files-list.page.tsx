@@ -33,12 +33,14 @@ import { lastOpinions } from '../candidature/candidatures/opinions.queries.ts';
 import { expectedSentence, expectedWords } from '../candidature/candidatures/progress.messages.ts';
 import type { FileNow } from '../candidature/candidatures/progress.queries.ts';
 import { stepActions } from '../candidature/candidatures/selection.component.ts';
+import type { PlanSums } from '../candidature/plan/sums.rules.ts';
 import { labelRequestWords } from '../core/label-request.messages.ts';
 import { labelWords, stateNames, stateTones } from '../core/messages.ts';
 import { instructionWords } from '../core/office.messages.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { requestExportNames } from '../examination/scoring/export-names.rules.ts';
 import { labelColumn, requestColumns } from '../examination/scoring/request-columns.component.tsx';
+import { depositedPlanSums } from './answers.queries.ts';
 import { fileExportNames } from './export-names.rules.ts';
 import {
   type FileFilters,
@@ -51,6 +53,7 @@ import { filedLabels } from './filed-labels.queries.ts';
 import { fileContactIds, filedByCall, listFiles } from './files.queries.ts';
 import { labelDesk } from './files-desk.component.ts';
 import { depositSheets } from './files-sheets.component.ts';
+import { planColumns } from './plan-columns.component.ts';
 
 export interface FileRow extends FileNow {
   readonly contactName: string | null;
@@ -66,6 +69,9 @@ export async function filesList(visit: Visit): Promise<DeskList<FileRow>> {
   const me = present(viewer.personId, 'the gate lets nobody else in');
   const { requests, granted } = await filedLabels(ctx);
   const opinions = await lastOpinions(ctx);
+  const plans = await depositedPlanSums(ctx);
+  const sumsOf = (file: FileRow): PlanSums | undefined =>
+    conflicts.has(file.slug) ? undefined : plans.get(file.id);
   const own: List<FileRow> = {
     path: '/instruction',
     title: w.title,
@@ -79,6 +85,7 @@ export async function filesList(visit: Visit): Promise<DeskList<FileRow>> {
       ...columnsOf(visit, filters, conflicts),
       ...requestColumns<FileRow>(lang, { requests, opinions }, (file) => !conflicts.has(file.slug)),
       labelColumn({ id: 'label-attribue', head: labelRequestWords.granted[lang] }, granted, lang),
+      ...(plans.size > 0 ? planColumns(lang, sumsOf) : []),
     ],
     // A team reads its opinion only with the decision.
     notMerged: ['avis-comite'],

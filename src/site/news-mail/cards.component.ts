@@ -1,7 +1,9 @@
 // What a territory's mailings show of its site: cards of posts, events and findings, and the lines of their footer.
+
 import { eventIn, findEventAt, picturePath, publicPlace, whenAndZone } from '#events/public.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { present } from '#kit/base/result.ts';
+import { blockLines } from '#kit/blocks/text.ts';
 import { valueText } from '#kit/blocks/value.ts';
 import { isOffered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -10,6 +12,8 @@ import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { MailCard } from '#kit/formats/mail-cards.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { planBlock } from '#label/parts.tsx';
+import { listAnnounced } from '#label/public.ts';
 import {
   type DoubtfulLink,
   findScope,
@@ -34,6 +38,8 @@ import { summaryOf } from '../posts/text.rules.ts';
 import { newsMailWords as w } from './messages.ts';
 
 type Content = Omit<MailCard, 'url'>;
+
+const planLinesMax = 8;
 
 function both(text: (lang: Lang) => string): Said {
   return { fr: text('fr'), en: text('en') };
@@ -90,7 +96,33 @@ async function findingCard(ctx: Ctx, key: string): Promise<Content | null> {
   };
 }
 
-const cardReaders = { actualites: postCard, agenda: eventCard, 'territoire/constats': findingCard } as const;
+/** With the plan's figures and actions, where the page shows them. They name no funder. */
+async function candidatureCard(ctx: Ctx, slug: string): Promise<Content | null> {
+  const [announced] = await listAnnounced(ctx, slug);
+  if (!announced || announced.organisationId !== ctx.territory?.id) return null;
+  const { title, call, pitch, plan } = announced.content;
+  const lines = (lang: Lang): string[] =>
+    (['summary', 'timeline'] as const).flatMap((name) => {
+      const block = plan && planBlock(name, plan, lang);
+      return block ? blockLines(block, lang).slice(0, planLinesMax) : [];
+    });
+  return {
+    title,
+    when: call,
+    summary: both((lang) =>
+      [plan?.ambition || pitch[lang] || pitch.fr, ...lines(lang).map((line) => `${line}.`)].join(' '),
+    ),
+    button: w.read,
+    picture: null,
+  };
+}
+
+const cardReaders = {
+  actualites: postCard,
+  agenda: eventCard,
+  candidatures: candidatureCard,
+  'territoire/constats': findingCard,
+} as const;
 
 interface OwnLink {
   readonly url: string;
@@ -98,14 +130,15 @@ interface OwnLink {
   readonly key: string;
 }
 
-/** Those of this instance's addresses that have the form of a post's, an event's or a finding's in `ctx.territory`. */
+/** Those of this instance's addresses that have the form of a post's, an event's, a candidature's or a finding's in `ctx.territory`. */
 async function ownLinks(ctx: Ctx, urls: readonly string[]): Promise<OwnLink[]> {
   const { territory } = ctx;
   if (!territory || urls.length === 0) return [];
   const state = await siteState(ctx);
   return [...new Set(urls.filter((one) => URL.canParse(one)))].flatMap((url) => {
     const { slug, path } = splitScope(new URL(url).pathname.replace(/^\/en(?=\/)/, ''));
-    const [, name, key = ''] = /^\/(actualites|agenda|territoire\/constats)\/([\w-]+)$/.exec(path) ?? [];
+    const [, name, key = ''] =
+      /^\/(actualites|agenda|candidatures|territoire\/constats)\/([\w-]+)$/.exec(path) ?? [];
     const isOwn = slug === null ? isRoot(state, territory) : slug === territory.slug;
     return name && isOwn && isOffered(state, { path })
       ? { url, section: name as OwnLink['section'], key }
@@ -113,7 +146,7 @@ async function ownLinks(ctx: Ctx, urls: readonly string[]): Promise<OwnLink[]> {
   });
 }
 
-/** For those of this instance's addresses that lead to a published post, event or finding of `ctx.territory`. */
+/** For those of this instance's addresses that lead to a published post, event, candidature or finding of `ctx.territory`. */
 export async function readCards(ctx: Ctx, urls: readonly string[]): Promise<MailCard[]> {
   const cards: MailCard[] = [];
   for (const { url, section, key } of await ownLinks(ctx, urls)) {

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
+import { PlanView } from '#label/parts.tsx';
 import { openAnnouncements } from '#label/public.ts';
 
 /** Leads from the home page to the territory's announced candidatures, until they are filed. */
@@ -12,6 +13,7 @@ export async function announcedLinks({ ctx, lang, href }: Visit): Promise<VNode[
         <a href={href(`/candidatures/${slug}`)}>{content.title[lang]}</a>
       </p>
       <p>{content.pitch[lang] || content.pitch.fr}</p>
+      {content.plan && <PlanView plan={content.plan} lang={lang} names={['summary', 'timeline']} />}
     </Notice>
   ));
 }

@@ -21,12 +21,16 @@ import { offerWords } from '../letters/offers/messages.ts';
 import { PersonalCount } from '../letters/offers/personal.component.tsx';
 import { personalWords } from '../letters/offers/personal.messages.ts';
 import { announcementPath } from '../letters/paths.rules.ts';
+import { planBlockWords } from '../plan/blocks.messages.ts';
+import { PlanView } from '../plan/view.component.tsx';
 import { campaignWords } from './messages.ts';
 import type { ShownPage } from './queries.ts';
 import { offersPersonalSupport, personalSupportPath, publicPath, supportPath } from './rules.ts';
 
 const championsMax = 9;
 const heroLogosMax = 5;
+/** In the order of the talk. */
+const planBlocks = ['targets', 'timeline', 'actions', 'team', 'board', 'place', 'funders'] as const;
 
 interface Props {
   readonly visit: Visit;
@@ -57,6 +61,17 @@ export function AnnouncementPage(props: Props): VNode {
           <BlockContent visit={visit} block={map} images="" />
         </section>
       )}
+      {shown.plan && (
+        <section aria-labelledby="projet">
+          <h2 id="projet">{planBlockWords.plan[visit.lang]}</h2>
+          <PlanView
+            plan={shown.plan}
+            lang={visit.lang}
+            names={planBlocks}
+            images={visit.href(`${folderOf(props)}/image.jpg?plan=`)}
+          />
+        </section>
+      )}
       <Supporters {...props} />
       <section class="campaign-join no-print" aria-labelledby="rejoindre">
         <div>
@@ -77,6 +92,10 @@ export function AnnouncementPage(props: Props): VNode {
       </section>
     </div>
   );
+}
+
+function folderOf({ shown: { slug }, isPreview }: Props): string {
+  return isPreview ? announcementPath(slug) : publicPath(slug);
 }
 
 function SupportButton({ visit, shown, isPreview }: Props): VNode | null {
@@ -100,13 +119,13 @@ function SupportButton({ visit, shown, isPreview }: Props): VNode | null {
 function Hero(props: Props): VNode {
   const {
     visit: { lang, href },
-    shown: { slug, content, supporters, supporterCount, personalCount },
+    shown: { content, supporters, supporterCount, personalCount },
     isPreview,
   } = props;
   const w = inLang(campaignWords, lang);
   const { picture, pitch, hashtag } = content;
   const Title = isPreview ? 'h2' : 'h1';
-  const folder = isPreview ? announcementPath(slug) : publicPath(slug);
+  const folder = folderOf(props);
   const logos = supporters.toSorted((a, b) => Number(!a.logo) - Number(!b.logo)).slice(0, heroLogosMax);
   return (
     <header class="campaign-hero">

@@ -7,7 +7,7 @@ export const campaignData: DataDeclaration = {
       text: 'draft published',
       files: {
         key: 'candidature_id',
-        hashes: [`jsonb_path_query(jsonb_build_array(draft, published), 'lax $[*].picture.sha256') #>> '{}'`],
+        hashes: [`jsonb_path_query(jsonb_build_array(draft, published), 'strict $.**.sha256') #>> '{}'`],
         name: {
           fr: ['image de candidature', 'images de candidature'],
           en: ['announcement picture', 'announcement pictures'],

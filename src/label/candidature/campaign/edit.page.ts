@@ -45,6 +45,7 @@ async function firstDraft({ ctx }: Visit, candidature: Candidature): Promise<Ann
     indicators: [],
     takesOffers: false,
     takesPersonal: true,
+    showsPlan: true,
   };
 }
 
@@ -65,6 +66,7 @@ interface Typed
     Record<'pitch' | 'why' | 'pitchEn' | 'whyEn' | 'alt' | 'altEn', string> {
   readonly credit: string | null;
   readonly takesPersonal: boolean;
+  readonly showsPlan: boolean;
   readonly removesPicture: boolean;
   readonly files: IncomingFile | null;
 }
@@ -87,6 +89,7 @@ function fields({ lang }: Visit, { draft, figures }: Edited): FormField<Typed> {
         .choices(w.indicators, names, { hint: w.indicatorsHint })
         .or([])
         .askedIf(figures.length > 0),
+      showsPlan: ask.tick(w.showsPlan, { hint: w.showsPlanHint }),
       takesOffers: ask.tick(w.takesOffers, { hint: w.takesOffersHint }),
       takesPersonal: ask
         .tick(w.takesPersonal, { hint: w.takesPersonalHint })
@@ -145,6 +148,7 @@ export const announcementForm: ActScreens = fieldScreens({
       files,
       removesPicture,
       takesPersonal,
+      showsPlan,
       ...choices
     } = values;
     const stored = files && (await storePicture(ctx, files));
@@ -153,6 +157,7 @@ export const announcementForm: ActScreens = fieldScreens({
     return saveAnnouncement(ctx, candidature.id, {
       ...choices,
       ...(takesPersonal && { takesPersonal }),
+      ...(showsPlan && { showsPlan }),
       pitch: { fr: pitch, en: pitchEn },
       why: { fr: why, en: whyEn },
       picture: image && { ...image, credit, alt: { fr: alt, en: altEn || alt } },

@@ -25,6 +25,7 @@ import { publishAnnouncement } from './actions.ts';
 import { AnnouncementPage } from './announcement.component.tsx';
 import { announcementForm } from './edit.page.ts';
 import { campaignRefusals, campaignWords } from './messages.ts';
+import { pictureHash } from './public.page.tsx';
 import { announcementOf, findAnnouncement, readShownPage } from './queries.ts';
 import { type Announcement, publicPath } from './rules.ts';
 
@@ -121,6 +122,7 @@ export const showPreview: Screen = async (visit) => {
 };
 
 export const showPreviewPicture: Screen = async (visit) => {
-  const stored = await findAnnouncement(visit.ctx, (await supportedCandidature(visit)).id);
-  return imageResponse(visit, found(stored?.draft.picture).sha256, privateHeaders['cache-control'], 'jpeg');
+  const { candidature, content } = found(await readPreview(visit));
+  const hash = await pictureHash(visit, { id: candidature.id, content });
+  return imageResponse(visit, hash, privateHeaders['cache-control'], 'jpeg');
 };

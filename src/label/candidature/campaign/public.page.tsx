@@ -10,8 +10,10 @@ import { labelWords } from '../../core/messages.ts';
 import { supportPermissions } from '../../core/permissions.ts';
 import { langOf, textIn } from '../letters/model/rules.ts';
 import { announcementPath } from '../letters/paths.rules.ts';
+import { planPictures } from '../plan/team/rules.ts';
 import { AnnouncementPage } from './announcement.component.tsx';
 import { campaignWords } from './messages.ts';
+import { shownPlan } from './plan.queries.ts';
 import { type Announced, listAnnounced, readShownPage } from './queries.ts';
 import { publicPath } from './rules.ts';
 
@@ -58,8 +60,18 @@ export async function announcedPage(
   });
 }
 
+/** The hash of the page's picture or, with `?plan=`, of one that its plan shows. */
+export async function pictureHash(
+  { ctx, url }: Visit,
+  page: Pick<Announced, 'id' | 'content'>,
+): Promise<string> {
+  const id = url.searchParams.get('plan');
+  if (id === null) return found(page.content.picture).sha256;
+  return found(planPictures(found(await shownPlan(ctx, page))).find((one) => one.id === id)).sha256;
+}
+
 export const showPublicPicture: Screen = async (visit) =>
-  imageResponse(visit, found((await announcedAt(visit))?.content.picture).sha256, 'no-cache', 'jpeg');
+  imageResponse(visit, await pictureHash(visit, found(await announcedAt(visit))), 'no-cache', 'jpeg');
 
 export function AnnouncedCard({
   visit: { lang, href },

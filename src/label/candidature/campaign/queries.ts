@@ -6,6 +6,7 @@ import { scopedPath } from '#kit/context/scope.ts';
 import { findScope } from '#people/public.ts';
 import { actorLogos, listedActors, type StoredLogo } from '#register/public.ts';
 import { frozenPart } from '../../model/deposit-content.rules.ts';
+import type { Plan } from '../../model/plan.rules.ts';
 import type { AnswerBlock } from '../../model/rich-answer.rules.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { countedBlock } from '../dossier/embeds/resolve.queries.ts';
@@ -17,6 +18,10 @@ import { readModel } from '../letters/model/queries.ts';
 import { countPersonalSupporters } from '../letters/offers/queries.ts';
 import { readSupporters } from '../letters/supporters/queries.ts';
 import type { NamedSupporter } from '../letters/supporters/rules.ts';
+import { filedPlan } from '../plan/filed.rules.ts';
+import { publicPlan } from '../plan/public.rules.ts';
+import { readPlan } from '../plan/queries.ts';
+import { shownPlan } from './plan.queries.ts';
 import type { AnnouncedFigure, Announcement, AnnouncementDraft } from './rules.ts';
 
 export interface StoredAnnouncement {
@@ -68,8 +73,10 @@ export async function announcementOf(
   draft: AnnouncementDraft,
 ): Promise<Announcement> {
   const figures = draft.indicators.length > 0 ? await publishableFigures(ctx, candidature) : [];
+  const plan = draft.showsPlan && filedPlan(await readPlan(ctx, candidature.id));
   return {
     ...draft,
+    ...(plan && { plan: publicPlan(plan) }),
     title: candidature.title,
     carrier: candidature.carrier,
     call: candidature.call.name,
@@ -122,6 +129,7 @@ async function withLogos(ctx: Ctx, named: readonly NamedSupporter[]): Promise<Su
 
 export interface ShownPage extends Page {
   readonly blocks: readonly AnswerBlock[];
+  readonly plan: Plan | null;
   readonly supporters: readonly Supporter[];
   /** With those that are not named. */
   readonly supporterCount: number;
@@ -141,6 +149,7 @@ export async function readShownPage(reader: Ctx, page: Page): Promise<ShownPage>
   return {
     ...page,
     blocks: blocks.flatMap((one) => (one?.fr.items.length ? one : [])),
+    plan: await shownPlan(ctx, page),
     supporters: await withLogos(ctx, named),
     supporterCount: count,
     personalCount: await countPersonalSupporters(ctx, page.id),

@@ -1,5 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { DepositFigure } from '../../model/deposit-content.rules.ts';
+import type { Plan } from '../../model/plan.rules.ts';
 import type { Cover } from '../../model/rich-answer.rules.ts';
 
 /** Blocks of the public directory, which are counted when the page is read. */
@@ -19,6 +20,8 @@ export interface AnnouncementDraft {
   readonly takesOffers: boolean;
   /** People may also support it in their own name. Absent when they may not. */
   readonly takesPersonal?: boolean;
+  /** Absent when the page leaves the plan out. */
+  readonly showsPlan?: boolean;
 }
 
 export interface AnnouncedFigure {
@@ -34,6 +37,8 @@ export interface Announcement extends AnnouncementDraft {
   readonly carrier: string;
   readonly call: Said;
   readonly figures: readonly AnnouncedFigure[];
+  /** Without the funders who may not be named, nor the holders of its posts. */
+  readonly plan?: Plan;
   /** The model letter, if the page takes letters. */
   readonly model: Said | null;
 }

@@ -29,12 +29,14 @@ import { filingWords } from '../filing/messages.ts';
 import { overviewWords } from '../filing/overview.messages.ts';
 import { repeatsPromise } from '../letters/line.rules.ts';
 import { pledgeId } from '../letters/pledge.rules.ts';
+import { planBlockWords } from '../plan/blocks.messages.ts';
 import { type Printing, pictureOf, writtenBlocks } from './answer-blocks.component.ts';
 import { attachmentName, attachmentsOf, printedSlotName } from './attachments.component.ts';
 import { PrintedFigures } from './figures.component.ts';
 import { firstPage } from './first-page.component.ts';
 import { amountText, letterBlocks, printedPledge } from './letters.component.ts';
 import { downloadWords } from './messages.ts';
+import { planChapter } from './plan.component.ts';
 import type { PrintedDossier } from './queries.ts';
 
 /** An application as a funder reads it. A chapter with nothing in it is left out. */
@@ -94,6 +96,7 @@ function chapters(dossier: PrintedDossier, figures: PrintedFigures, printing: Pr
         ...missingFigures(dossier, criterion, lang),
       ]),
     ),
+    ...chapter(planBlockWords.plan[lang], planChapter(content, lang)),
     ...chapter(w.governance, governanceBlocks(content, lang)),
     ...chapter(labelRequestWords.rules[lang], ruleBlocks(dossier.rules, lang)),
     ...chapter(w.commitments, [...commitmentBlocks(dossier, lang), ...pledgeBlocks(dossier, lang)]),
@@ -233,7 +236,7 @@ export function commitmentTable(
 }
 
 function commitmentBlocks(
-  { content: { commitments, overview }, deposit }: PrintedDossier,
+  { content: { commitments, overview, plan }, deposit }: PrintedDossier,
   lang: Lang,
 ): DocumentPart[] {
   if (commitments.length === 0) return [];
@@ -247,7 +250,7 @@ function commitmentBlocks(
       return { label, value: { precision: 'atLeast', amount: Number(known), unit: 'cents' } };
     return { label, value: exactValue(total === null ? null : Number(total), 'cents') };
   });
-  const isWorthAChart = items.filter((one) => one.value.amount !== null).length > 1;
+  const isWorthAChart = !plan && items.filter((one) => one.value.amount !== null).length > 1;
   return [
     commitmentTable(commitments, lang, deposit !== null && !overview),
     ...(isWorthAChart ? [blockPart({ kind: 'chart', shape: 'bars', title: w.cashByPartner, items })] : []),

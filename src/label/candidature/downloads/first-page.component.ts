@@ -1,16 +1,16 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { type DocumentPart, inRows } from '#kit/pdf/designed-document.ts';
 import { labelRequestWords } from '../../core/label-request.messages.ts';
-import { openingSentences } from '../../model/answer-subjects.rules.ts';
 import { withoutCodes } from '../../model/overview.rules.ts';
 import { langOf, textIn } from '../letters/model/rules.ts';
 import { dataBlock, type Printing } from './answer-blocks.component.ts';
 import { downloadWords } from './messages.ts';
+import { planInBrief } from './plan.component.ts';
 import type { PrintedDossier } from './queries.ts';
 
 const placesNamedMax = 4;
 
-/** Who asks for what, the project, then the findings and the champions. */
+/** Who asks for what, the ambition, the findings, the plan in brief, then the champions. */
 export function firstPage({ content, call }: PrintedDossier, printing: Printing): DocumentPart[] {
   const { lang } = printing;
   const w = inLang(downloadWords, lang);
@@ -21,15 +21,25 @@ export function firstPage({ content, call }: PrintedDossier, printing: Printing)
     label && labelRequestWords.askedIs[lang](label.name[lang]),
     places.length > 0 && places.length <= placesNamedMax && w.covers(places.join(', ')),
   ];
+  const ambition = content.plan?.ambition;
+  const texts: DocumentPart[] = ambition ? [{ kind: 'lead', text: ambition }] : [];
+  if (summary)
+    texts.push({
+      kind: ambition ? 'paragraph' : 'lead',
+      text: textIn(summary, lang),
+      lang: langOf(summary, lang),
+    });
+  const champions = content.plan ? overview.filter((block) => block.kind === 'champions') : [];
+  const reasons = overview.filter((block) => !champions.includes(block));
   return [
     { kind: 'heading', level: 1, text: w.summary },
     { kind: 'paragraph', muted: true, text: lead.filter(Boolean).join(' ') },
-    summary
-      ? { kind: 'lead', text: textIn(summary, lang), lang: langOf(summary, lang) }
-      : { kind: 'lead', text: openingSentences(call.content, content.answers) },
+    ...texts,
     ...inRows(
-      overview.map((block) => dataBlock(block, '', printing)),
+      reasons.map((block) => dataBlock(block, '', printing)),
       3,
     ),
+    ...planInBrief(content, lang),
+    ...champions.map((block) => dataBlock(block, '', printing)),
   ];
 }

@@ -57,7 +57,10 @@ export function illustrationsOf(
         const picture = named(image, 'jpeg', image.id);
         return picture ? { id: image.id, picture } : [];
       }),
-    blocks: blocksOf(content).map(fileBlock),
+    // Those of the plan are drawn from the member `plan`.
+    blocks: blocksOf(content)
+      .filter((block) => !block.described)
+      .map(fileBlock),
     ...(overview.length > 0 && { overview: overview.map(fileBlock) }),
     cover: cover && coverPicture ? { picture: coverPicture, alt: cover.alt, credit: cover.credit } : null,
     colour: look.colour,

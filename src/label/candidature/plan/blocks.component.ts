@@ -159,6 +159,18 @@ const builders = {
 
 export type PlanBlockName = keyof typeof builders;
 
+/** Those that a dossier shows, in its order. */
+export const dossierBlockNames = [
+  'targets',
+  'timeline',
+  'funders',
+  'actions',
+  'budget',
+  'team',
+  'board',
+  'place',
+] as const;
+
 /** Null where the plan has nothing to show. A table prints its amounts in full. */
 export function planBlock(name: PlanBlockName, plan: Plan, lang: Lang): Block | null {
   return builders[name](plan, lang);

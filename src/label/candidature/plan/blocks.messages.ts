@@ -70,6 +70,22 @@ export const planBlockWords = {
     fr: 'Coûts prévus et financements en numéraire du projet, hors apports en nature. Source : le plan de l’équipe.',
     en: 'The project’s planned costs and cash funding, without contributions in kind. Source: the team’s plan.',
   },
+  definition: {
+    fr: 'Prévisions de l’équipe qui porte la candidature.',
+    en: 'Forecasts of the applicant’s team.',
+  },
+  perimeter: { fr: 'le projet', en: 'the project' },
+  source: { fr: 'le plan de l’équipe', en: 'the team’s plan' },
+  whoLeads: { fr: 'Qui le porte', en: 'Who leads it' },
+  teamOf: {
+    fr: (posts: number) => `Une équipe de ${counted(posts, 'fr', 'poste')}`,
+    en: (posts: number) => `A team of ${counted(posts, 'en', 'post')}`,
+  },
+  placeIs: { fr: (name: string) => `Un lieu : ${name}`, en: (name: string) => `A building: ${name}` },
+  letters: {
+    fr: (count: number) => `${counted(count, 'fr', 'lettre')} de soutien`,
+    en: (count: number) => `${counted(count, 'en', 'letter')} of support`,
+  },
   team: { fr: 'L’équipe', en: 'The team' },
   filled: { fr: 'en poste', en: 'in post' },
   toRecruit: { fr: 'à recruter', en: 'to be recruited' },
@@ -84,3 +100,14 @@ export const planBlockWords = {
     en: (name: string) => `Provided by: ${name}.`,
   },
 };
+
+export const planBlockChoiceNames = {
+  targets: { fr: 'Projet : les cibles', en: 'Project: the targets' },
+  timeline: { fr: 'Projet : le calendrier', en: 'Project: the timeline' },
+  funders: { fr: 'Projet : qui paie', en: 'Project: who pays' },
+  actions: { fr: 'Projet : les fiches des actions', en: 'Project: each action' },
+  budget: { fr: 'Projet : le budget', en: 'Project: the budget' },
+  team: { fr: 'Projet : l’équipe', en: 'Project: the team' },
+  board: { fr: 'Projet : le conseil', en: 'Project: the board' },
+  place: { fr: 'Projet : le lieu', en: 'Project: the building' },
+} as const;

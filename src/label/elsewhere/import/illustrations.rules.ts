@@ -3,7 +3,7 @@ import { sha256 } from '#kit/base/ids.ts';
 import { withPictureLayouts } from '#kit/formats/rich-text.ts';
 import type { Illustrations } from '../../candidature/downloads/illustrations.rules.ts';
 import { overviewLines } from '../../model/overview.rules.ts';
-import { importedPrefix } from '../../model/rich-answer.rules.ts';
+import { importedPrefix, planPrefix } from '../../model/rich-answer.rules.ts';
 
 /** Other values get another id, so that an earlier version of an answer keeps its own. */
 export function importedId(block: Illustrations['blocks'][number]): string {
@@ -17,6 +17,7 @@ export function importedText(illustrations: Illustrations | undefined, key: stri
     ? withPictureLayouts(answer.text, (rank) => answer.layouts?.[rank])
     : answer?.text;
   return text?.replace(/^(!\[.*\]\(block:)([\w-]*)(?=\)[ \t]*$)/gm, (_, start: string, id: string) => {
+    if (id.startsWith(planPrefix)) return start + id;
     const block = illustrations?.blocks.find((one) => one.id === id);
     return start + (block ? importedId(block) : importedPrefix);
   });

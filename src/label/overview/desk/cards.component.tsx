@@ -15,6 +15,7 @@ import { figureText } from '../../candidature/dossier/figures/figure.component.t
 import { letterAddress } from '../../candidature/dossier/pieces/slots.component.tsx';
 import { laterVoteWords } from '../../candidature/filing/later-votes.messages.ts';
 import { langOf, textIn } from '../../candidature/letters/model/rules.ts';
+import { PlanView } from '../../candidature/plan/view.component.tsx';
 import { AreaLink } from '../../core/area-link.component.tsx';
 import { ScoresCard } from '../../examination/scoring/scores.component.tsx';
 import type { DepositContent } from '../../model/deposit-content.rules.ts';
@@ -69,7 +70,7 @@ export function OverviewCards({ visit, overview }: { visit: Visit; overview: Ove
   );
 }
 
-function Project({ visit, content: { summary, number }, path }: VersionProps): VNode {
+function Project({ visit, content: { summary, plan, number }, path }: VersionProps): VNode {
   const { lang } = visit;
   const w = inLang(overviewWords, lang);
   return (
@@ -77,8 +78,9 @@ function Project({ visit, content: { summary, number }, path }: VersionProps): V
       {summary ? (
         <TypedText text={textIn(summary, lang)} lang={langOf(summary, lang)} />
       ) : (
-        <p class="muted">{w.noSummary}</p>
+        !plan && <p class="muted">{w.noSummary}</p>
       )}
+      {plan && <PlanView plan={plan} lang={lang} names={['summary', 'timeline', 'funders']} />}
     </Card>
   );
 }

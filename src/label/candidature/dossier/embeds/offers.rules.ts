@@ -7,6 +7,13 @@ import { embedsOf, type WrittenText } from '../answers/rules.ts';
 
 /** Words of a question, in either language and without accents, then the ids of the blocks that answer it. Narrow subjects come first. */
 const subjects: readonly (readonly [RegExp, RegExp])[] = [
+  [/\b(budget|moyens|ressources|resources|plan de financement)/, /^plan-(budget|funders)$/],
+  [
+    /\b(projet|project|actions?|calendrier|feuille de route|road ?map)\b/,
+    /^plan-(timeline|actions|targets)$/,
+  ],
+  [/\b(equipe|team|gouvernance|governance)\b/, /^plan-(team|board)$/],
+  [/\b(lieu|batiment|building)/, /^plan-place$/],
   [/\b(champion|pepite|success|reussite|locomotive|scale.?up)/, /^(finding-champions-|champions$)/],
   [
     /\b(levee|fonds|capital\b|invest|financement|funding|raised)/,

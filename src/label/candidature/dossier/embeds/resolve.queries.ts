@@ -8,7 +8,13 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { directoryBlock, directoryBlockChoices } from '#register/parts.tsx';
 import { type BlockChoice, lowerBoundWords } from '#register/public.ts';
-import type { AnswerBlock, AnswerImage, DossierAsset, RichAnswer } from '../../../model/rich-answer.rules.ts';
+import {
+  type AnswerBlock,
+  type AnswerImage,
+  type DossierAsset,
+  planPrefix,
+  type RichAnswer,
+} from '../../../model/rich-answer.rules.ts';
 import type { Candidature } from '../../candidatures/queries.ts';
 import { countPersonalSupporters } from '../../letters/offers/queries.ts';
 import { embedsOf, type WrittenText } from '../answers/rules.ts';
@@ -16,18 +22,20 @@ import { directoryReader, type InDirectory, presentedOwnFigures } from '../figur
 import { isCountedMinimum, kindOf } from '../figures/counts.rules.ts';
 import { championsBlock, championsId, championsWords } from './champions.queries.ts';
 import { communityBlock, communityId, communityWords } from './community.queries.ts';
+import { planAnswerBlock, planBlockChoices } from './plan-block.queries.ts';
 import { readAssets } from './queries.ts';
 
 type Dossier = Pick<Candidature, 'id'>;
 
 export async function blockChoices(reader: Ctx, dossier: Dossier, lang: Lang): Promise<BlockChoice[]> {
   const ctx = await directoryReader(reader, dossier.id);
-  if (!ctx) return [];
+  const ofPlan = await planBlockChoices(reader, dossier.id, lang);
+  if (!ctx) return ofPlan;
   const hasChampions = hasArea(ctx, 'champions') && (await championsBlock(ctx)) !== null;
   const champions = hasChampions ? [{ id: championsId, label: championsWords.title[lang] }] : [];
   const hasCommunity = (await countedBlock(reader, dossier, communityId)) !== null;
   const community = hasCommunity ? [{ id: communityId, label: communityWords.title[lang] }] : [];
-  return [...(await directoryBlockChoices(ctx, lang)).toSpliced(2, 0, ...champions), ...community];
+  return [...(await directoryBlockChoices(ctx, lang)).toSpliced(2, 0, ...champions), ...community, ...ofPlan];
 }
 
 export async function findBlock(
@@ -36,6 +44,7 @@ export async function findBlock(
   assets: readonly DossierAsset[],
   id: string,
 ): Promise<AnswerBlock | null> {
+  if (id.startsWith(planPrefix)) return planAnswerBlock(reader, dossier.id, id);
   const imported = assets.filter((one) => one.kind === 'block').find((one) => one.content.id === id);
   if (imported) return imported.content;
   const block = await countedBlock(reader, dossier, id);

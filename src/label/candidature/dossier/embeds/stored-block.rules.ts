@@ -78,6 +78,8 @@ function contentOf(stored: Stored, items: readonly Item[], lang: Lang, { colour 
 
 export function storedBlock(stored: Stored, lang: Lang, options: Options = {}): Block {
   const block = { id: '', ...stored };
+  const title = blockTitle({ label: options.label ?? '' }, block, lang);
+  if (block.described) return { ...block.described[lang], title, note: noteText(block, lang) };
   const { items } = block[lang];
   const apart = items.every((one) => isOffScale(block, one))
     ? []
@@ -88,7 +90,7 @@ export function storedBlock(stored: Stored, lang: Lang, options: Options = {}): 
   const caveat = [...remarks, blockCaveat(block, lang)].filter(Boolean).join(' ');
   return {
     ...contentOf(block, drawn, lang, options),
-    title: blockTitle({ label: options.label ?? '' }, block, lang),
+    title,
     ...(caption && { caption }),
     ...(caveat && { caveat }),
     note: noteText(block, lang),
