@@ -35,7 +35,7 @@ export const fileExportNames = {
   interlocuteur: { fr: 'Interlocuteur', en: 'Contact' },
   demandes: { fr: 'Demandes ouvertes', en: 'Open requests' },
   cout: { fr: 'Coût du projet', en: 'Project cost', isLast: true },
-  'part-acquise': { fr: 'Promis ou voté, en %', en: 'Promised or voted, in %', isLast: true },
+  'part-acquise': { fr: 'Promis ou voté, en %', en: 'Pledged or voted, in %', isLast: true },
   'part-privee': { fr: 'Part privée, en %', en: 'Private share, in %', isLast: true },
   'label-attribue': { fr: 'Label attribué', en: 'Label awarded', isLast: true },
 } as const satisfies ExportNames;

@@ -17,7 +17,7 @@ export const campaignWords = {
   showsPlan: { fr: 'Montrer le projet', en: 'Show the project' },
   showsPlanHint: {
     fr: 'L’ambition, les actions, l’équipe, le lieu et qui paie. Un financeur qui n’a rien promis n’est pas nommé, sauf si vous l’avez choisi dans le plan.',
-    en: 'The ambition, the actions, the team, the building and who pays. A funder who has promised nothing is not named, unless you chose so in the plan.',
+    en: 'The ambition, the actions, the team, the building and who pays. A funder who has pledged nothing is not named, unless you chose so in the plan.',
   },
   blocks: { fr: 'À reprendre de l’annuaire public', en: 'From the public directory' },
   indicators: { fr: 'Chiffres du dossier à publier', en: 'Figures from the application to publish' },

@@ -36,7 +36,7 @@ import { PrintedFigures } from './figures.component.ts';
 import { firstPage } from './first-page.component.ts';
 import { amountText, letterBlocks, printedPledge } from './letters.component.ts';
 import { downloadWords } from './messages.ts';
-import { planChapter } from './plan.component.ts';
+import { commitmentsBeside, planChapter } from './plan.component.ts';
 import type { PrintedDossier } from './queries.ts';
 
 /** An application as a funder reads it. A chapter with nothing in it is left out. */
@@ -235,10 +235,9 @@ export function commitmentTable(
   };
 }
 
-function commitmentBlocks(
-  { content: { commitments, overview, plan }, deposit }: PrintedDossier,
-  lang: Lang,
-): DocumentPart[] {
+function commitmentBlocks({ content, deposit }: PrintedDossier, lang: Lang): DocumentPart[] {
+  const { overview, plan } = content;
+  const commitments = commitmentsBeside(content);
   if (commitments.length === 0) return [];
   const w = inLang(downloadWords, lang);
   const cash = commitments.filter((one) => one.kind === 'cash');

@@ -1,7 +1,7 @@
 // The plan in a dossier's PDF and DOCX.
 import type { Lang } from '#kit/base/i18n.ts';
 import { blockPart, type DocumentPart } from '#kit/pdf/designed-document.ts';
-import type { Frozen } from '../../model/deposit-content.rules.ts';
+import type { DepositCommitment, Frozen } from '../../model/deposit-content.rules.ts';
 import type { Plan } from '../../model/plan.rules.ts';
 import { blocksOf, planPrefix } from '../../model/rich-answer.rules.ts';
 import { type PlanBlockName, planBlock } from '../plan/blocks.component.ts';
@@ -32,15 +32,10 @@ export function planInBrief({ plan, letters }: Frozen, lang: Lang): DocumentPart
     plan.place && w.placeIs[lang](plan.place.name),
     letters.length > 0 && w.letters[lang](letters.length),
   ].filter(Boolean);
-  const leaders = {
-    kind: 'figures',
-    title: w.whoLeads[lang],
-    caption: `${sentences.join('. ')}.`,
-    items: [],
-  } as const;
+  const leaders: DocumentPart = { kind: 'paragraph', text: `${sentences.join('. ')}.` };
   return [
     ...parts([hasShortTimeline(plan) ? 'timeline' : 'summary', 'funders'], plan, lang),
-    ...(sentences.length > 0 ? [blockPart(leaders)] : []),
+    ...(sentences.length > 0 ? [leaders] : []),
   ];
 }
 
@@ -57,4 +52,15 @@ export function planChapter(content: Frozen, lang: Lang): DocumentPart[] {
   return shown.length > 0
     ? [...shown, { kind: 'paragraph', muted: true, text: planBlockWords.note[lang] }]
     : [];
+}
+
+/** Without the measured targets that the plan's own blocks print. */
+export function commitmentsBeside({ commitments, plan }: Frozen): readonly DepositCommitment[] {
+  const running = new Set(plan?.actions.filter((action) => action.isRunningCosts).map(({ id }) => id));
+  const printed = new Set(
+    plan?.targets
+      .filter(({ value, actionId }) => value !== null && !running.has(actionId ?? ''))
+      .map(({ id }) => id),
+  );
+  return commitments.filter((one) => !printed.has(one.id) || one.votes !== undefined);
 }

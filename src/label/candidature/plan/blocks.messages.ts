@@ -9,7 +9,7 @@ export const planBlockWords = {
     fr: (years: number) => (years > 0 ? `sur ${counted(years, 'fr', 'an')}` : 'de dépenses'),
     en: (years: number) => (years > 0 ? `over ${counted(years, 'en', 'year')}` : 'of costs'),
   },
-  secured: { fr: 'promis ou votés', en: 'promised or voted' },
+  secured: { fr: 'promis ou votés', en: 'pledged or voted' },
   toFind: { fr: 'à trouver', en: 'to find' },
   surplus: { fr: 'd’excédent', en: 'of surplus' },
   targets: { fr: 'Nos cibles', en: 'Our targets' },
@@ -37,7 +37,7 @@ export const planBlockWords = {
   budget: { fr: 'Le budget', en: 'The budget' },
   securedShare: {
     fr: (share: string) => `${share} du budget est promis ou voté`,
-    en: (share: string) => `${share} of the budget is promised or voted`,
+    en: (share: string) => `${share} of the budget is pledged or voted`,
   },
   line: { fr: 'Poste', en: 'Line' },
   withoutYear: { fr: 'Sans année', en: 'No year' },
@@ -76,7 +76,6 @@ export const planBlockWords = {
   },
   perimeter: { fr: 'le projet', en: 'the project' },
   source: { fr: 'le plan de l’équipe', en: 'the team’s plan' },
-  whoLeads: { fr: 'Qui le porte', en: 'Who leads it' },
   teamOf: {
     fr: (posts: number) => `Une équipe de ${counted(posts, 'fr', 'poste')}`,
     en: (posts: number) => `A team of ${counted(posts, 'en', 'post')}`,

@@ -23,7 +23,11 @@ import { pictureSize } from '../../model/rich-answer.rules.ts';
 import { importWords as w } from './messages.ts';
 
 async function storeTeam({ ctx }, id) {
-  const { value: image } = await storeImage(ctx.files, await (await pictureFile()).bytes(), pictureSize);
+  const { value: image } = await storeImage(
+    ctx.files,
+    Buffer.from(await (await pictureFile()).bytes()),
+    pictureSize,
+  );
   const director = {
     ...samplePlan.posts[0],
     name: 'Ada Fictive',
