@@ -50,7 +50,7 @@ onPeople(
     const pdf = await lead.download(`${dossier}/dossier.pdf`);
     if (!canReadPdf()) return;
     const text = pdfText(pdf).replace(/\s+/g, ' ');
-    assert.match(text, /Une autre ambition\..*Ce que nous ferons.*Qui paie.*Nos moyens\..*3 300 000 €/);
+    assert.match(text, /Une autre ambition\..*Ce que nous ferons.*Qui paie.*Nos moyens\..*3 ?300 ?000 ?€/);
     assert.equal(text.split('45 % du budget est promis ou voté').length, 2);
   },
 );

@@ -3,6 +3,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { record } from '#journal/record.ts';
 import { storeImage } from '#kit/files/stored-image.ts';
 import {
+  enterFigure,
   signedAgain,
   uploadZip,
   withStartedDossier,
@@ -50,6 +51,9 @@ onEmpty(
         const homeId = await storePlan(home.ctx, dossier.split('/')[2]);
         await storeTeam(home, homeId);
         await writeAnswer(lead, dossier, 'atouts', 'La mer');
+        await writeAnswer(lead, dossier, 'projet', '![](block:plan-funders)');
+        for (const key of ['acteurs', 'emplois'])
+          await enterFigure(lead, dossier, key, { value: '84', asOf: '2026' });
         const zip = await lead.download(`${dossier}/dossier.zip`);
         const json = strFromU8(unzipSync(zip)['dossier.json']);
         assert.equal(JSON.parse(json).format, 1);
@@ -66,6 +70,9 @@ onEmpty(
 
         const { path } = await applicant.send(filing.form(filingWords.button), { attests: true });
         const filed = (await office.get(path)).shows(samplePlan.ambition, '3 300 000 €', 'Reste à trouver');
+        assert.equal(filed.text.split('Qui paie le budget').length, 3, 'in the plan, and in an answer');
+        (await office.get('/instruction')).shows('Coût du projet', '3,3 M€');
+        (await office.get(`/instruction/${slug}`)).shows(samplePlan.ambition);
         const picture = filed.root.querySelector('img[alt="La halle"]').getAttribute('src');
         assert.equal((await office.raw(picture)).headers.get('content-type'), 'image/jpeg');
 
