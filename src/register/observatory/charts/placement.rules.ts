@@ -27,12 +27,6 @@ export function textWidth(text: string, size: number): number {
 }
 
 /** The text, or its beginning when it is wider than that. */
-export function fitted(text: string, size: number, width: number): string {
-  if (textWidth(text, size) <= width) return text;
-  const letters = Math.max(1, Math.floor(width / (size * letterWidth)) - 1);
-  return `${text.slice(0, letters).trimEnd()}…`;
-}
-
 export function fittedName(text: string, size: number, width: number): string {
   if (nameWidth(text, size) <= width) return text;
   const signs = [...text].slice(0, width / (0.3 * size));
