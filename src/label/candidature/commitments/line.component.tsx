@@ -4,6 +4,7 @@ import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type FundingLine, isSecured } from '../../model/plan.rules.ts';
+import { lacksLetter } from '../plan/check.rules.ts';
 import { fundingStateNames } from '../plan/messages.ts';
 import { remarkWords } from '../plan/page.messages.ts';
 import { centsWithoutYear } from '../plan/sums.rules.ts';
@@ -41,7 +42,7 @@ export function LineFacts({ visit: { lang, href }, line, requestPath }: Props): 
     <>
       <p>{w.part[lang](w.inPlan[lang], standing.filter(Boolean).join(', '))}</p>
       {years.length > 0 && <p>{years.join(' · ')}</p>}
-      {requestPath && state === 'planned' && (
+      {requestPath && state === 'planned' && lacksLetter(line) && (
         <p>
           <a href={href(requestPath)}>
             {remarkWords.askLetter[lang]}

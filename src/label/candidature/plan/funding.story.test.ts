@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { exampleId } from '#kit/base/ids.ts';
 import type { Value } from '#kit/blocks/value.ts';
+import { apiAs } from '../../../../test/harness/api-client.ts';
+import { fileRehearsal } from '../../../../test/harness/filed-candidature.ts';
 import { importedPlan } from '../../../../test/harness/import-plan.ts';
 import { rehearsal } from '../../../../test/harness/letter-steps.ts';
 import { addLabelled } from '../../../../test/harness/life-steps.ts';
@@ -15,6 +17,7 @@ import {
 import { samplePlan } from '../../../../test/harness/sample-plan.ts';
 import { seedsToPlay } from '../../../../test/harness/seeds.ts';
 import { storePlan } from '../../../../test/harness/store-plan.ts';
+import { storedRow } from '../../../../test/harness/stored.ts';
 import type { SeenPage } from '../../../../test/harness/visitor.ts';
 import { story } from '../../../../test/harness/world.ts';
 import { engagementWords } from '../../held/follow-up/messages.ts';
@@ -153,6 +156,16 @@ for (const seed of seedsToPlay(158))
       workbook.plan.funding.toSorted(byName).map(({ funder, amount }) => [funder, amount.totalCents]),
       played.lines.toSorted(byName).map(({ funder, total }) => [funder, total && total * 100]),
     );
+    const api = await apiAs(world, 'territory-lead');
+    const record = await api.done('GET', `/plans/${candidatureId}`);
+    assertPlan(record, played, 'API');
+    const { amounts, shares } = expectedSums(played);
+    for (const key of ['costs', 'funding', 'gap', 'secured', 'inKind'])
+      assert.equal(written({ ...record.sums[key], amount: record.sums[key].cents }), amounts[key], key);
+    assert.equal(record.sums.securedShare, shares.securedShare);
+    await fileRehearsal(world);
+    const { content } = await storedRow(world, 'label.deposit', { candidature_id: candidatureId });
+    assertPlan(content.plan, played, 'filed');
   });
 
 story('publishing the commitments leaves out the funders who have not promised', async (world) => {
