@@ -19,7 +19,7 @@ interface Loose {
   [key: string]: unknown;
 }
 const shipped = (name: string): Loose =>
-  JSON.parse(readFileSync(new URL(`../../../example/${name}.json`, import.meta.url), 'utf8')) as Loose;
+  JSON.parse(readFileSync(new URL(`../../../../example/${name}.json`, import.meta.url), 'utf8')) as Loose;
 
 for (const name of ['call-2014', 'call-2016-networks', 'call-2019', 'call-2023'])
   test(`the shipped edition ${name} reads, its worked cases hold, every item has its source`, () => {

@@ -185,7 +185,7 @@ const vocabularies = {
     planned: /^(prevue?|envisagee?|a (demander|solliciter)|planned)$/,
     asked: /^(demandee?|sollicitee?|deposee?|asked|requested)$/,
     toVote: /^(a voter|to be voted)$/,
-    promised: /^(promise?|promised)$/,
+    promised: /^(promise?|promised|pledged)$/,
     voted: /^(votee?|voted)$/,
     paid: /^(versee?|payee?|paid)$/,
     // The workbook names the states that come from evidence in this way.
