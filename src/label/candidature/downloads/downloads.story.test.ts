@@ -118,7 +118,7 @@ story(
       );
     assert.doesNotMatch(await textOf('/depots/2/dossier.pdf'), /démonstrateur/);
     assert.doesNotMatch(await textOf('/depots/1/recepisse.pdf'), /canonique/);
-    assert.match(await textOf('/depots/2/recepisse.pdf'), /canonique/);
+    assert.doesNotMatch(await textOf('/depots/2/recepisse.pdf'), /canonique/);
   },
 );
 
