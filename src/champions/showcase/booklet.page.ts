@@ -34,7 +34,7 @@ function chartsOf({ champion, day, lang }: Sheet): BlockPart[] {
     const years = yearTotals([champion.facts], type, day);
     const drawn = years.slice(0, years.findLastIndex((one) => one.total !== null) + 1);
     return drawn.filter((one) => one.total !== null).length > 1
-      ? blockPart({ ...yearChart(type, drawn, lang), shape: 'bars' })
+      ? blockPart({ ...yearChart(type, drawn, lang), shape: 'bars', caption: champion.name })
       : [];
   });
 }
@@ -69,7 +69,6 @@ function companyParts(sheet: Sheet): DocumentPart[] {
       kind: 'block',
       block: { kind: 'profiles', title: '', items: [profile], note },
       hasHeadings: true,
-      keepWithNext: charts.length > 0,
     },
     ...(charts.length > 0 ? [{ kind: 'row', parts: charts } as const] : []),
   ];

@@ -194,7 +194,6 @@ export function blockData(part: BlockPart, setting: Setting, width = textWidth):
     note: noteNumber ? '' : setting.set(block.note ?? '', 120),
     number: noteNumber ?? null,
     content: contentData(part, width, setting),
-    keepWithNext: part.keepWithNext ?? false,
     isBare: block.kind === 'figures' && block.items.length === 0,
   };
 }

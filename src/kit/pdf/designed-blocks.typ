@@ -141,8 +141,7 @@
 
 // A tall picture goes to the top or the foot of a page, and the text fills the rest.
 #let draw-block(it) = {
-  let sticky = it.keepWithNext and not it.content.at("items", default: ()).any(item => item.at("isLong", default: false))
-  let whole = block(sticky: sticky, above: if it.isBare or it.title == "" { 0.45cm } else { 0.75cm }, below: 0.5cm, width: 100%, block-body(it))
+  let whole = block(above: if it.isBare or it.title == "" { 0.45cm } else { 0.75cm }, below: 0.5cm, width: 100%, block-body(it))
   if it.content.at("isTall", default: false) { place(auto, float: true, clearance: 0.8cm, align(left, whole)) } else { whole }
 }
 

@@ -93,8 +93,6 @@ export interface BlockPart {
   readonly itemNotes?: readonly number[];
   /** The name of each profile is a heading of level 1. */
   readonly hasHeadings?: boolean;
-  /** In a PDF, it stays on the page where the next part starts. */
-  readonly keepWithNext?: boolean;
   /** A JPEG of its SVG, which saves a DOCX from making one. */
   readonly bitmap?: ImageFile | undefined;
 }
