@@ -4,7 +4,7 @@ export { StandingNotice } from './candidature/candidatures/status.component.tsx'
 export { reservationText } from './candidature/commitments/resolution.component.tsx';
 export { sentNote } from './candidature/council-note/documents.component.ts';
 export { notedBlocks } from './candidature/downloads/noted-blocks.component.ts';
-export { planBlock } from './candidature/plan/blocks.component.ts';
+export { planBlock } from './candidature/plan/blocks.rules.ts';
 export { PlanView } from './candidature/plan/view.component.tsx';
 export { readTalk } from './candidature/slides/deck.component.ts';
 export { Cited } from './core/citation.component.tsx';

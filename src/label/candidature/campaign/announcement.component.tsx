@@ -21,7 +21,7 @@ import { offerWords } from '../letters/offers/messages.ts';
 import { PersonalCount } from '../letters/offers/personal.component.tsx';
 import { personalWords } from '../letters/offers/personal.messages.ts';
 import { announcementPath } from '../letters/paths.rules.ts';
-import { planBlockWords } from '../plan/blocks.messages.ts';
+import { planBlockWords } from '../plan/block-words.rules.ts';
 import { PlanView } from '../plan/view.component.tsx';
 import { campaignWords } from './messages.ts';
 import type { ShownPage } from './queries.ts';

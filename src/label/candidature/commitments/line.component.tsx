@@ -5,8 +5,8 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type FundingLine, isSecured } from '../../model/plan.rules.ts';
 import { lacksLetter } from '../plan/check.rules.ts';
-import { fundingStateNames } from '../plan/messages.ts';
 import { remarkWords } from '../plan/page.messages.ts';
+import { fundingStateNames } from '../plan/state-names.rules.ts';
 import { centsWithoutYear } from '../plan/sums.rules.ts';
 import { planLineWords as w } from './line.messages.ts';
 

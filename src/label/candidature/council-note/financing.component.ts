@@ -4,7 +4,7 @@ import { blockTable, labelled } from '#kit/blocks/text.ts';
 import { exactValue, type Value, valueText } from '#kit/blocks/value.ts';
 import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
 import type { Plan } from '../../model/plan.rules.ts';
-import { planBlock } from '../plan/blocks.component.ts';
+import { planBlock } from '../plan/blocks.rules.ts';
 import { planSums, ratioOf, yearTotalOf } from '../plan/sums.rules.ts';
 import { councilAmounts } from './financing.rules.ts';
 

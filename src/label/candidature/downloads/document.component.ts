@@ -29,7 +29,7 @@ import { filingWords } from '../filing/messages.ts';
 import { overviewWords } from '../filing/overview.messages.ts';
 import { repeatsPromise } from '../letters/line.rules.ts';
 import { pledgeId } from '../letters/pledge.rules.ts';
-import { planBlockWords } from '../plan/blocks.messages.ts';
+import { planBlockWords } from '../plan/block-words.rules.ts';
 import { type Printing, pictureOf, writtenBlocks } from './answer-blocks.component.ts';
 import { attachmentName, attachmentsOf, printedSlotName } from './attachments.component.ts';
 import { PrintedFigures } from './figures.component.ts';

@@ -4,8 +4,8 @@ import { blockPart, type DocumentPart } from '#kit/pdf/designed-document.ts';
 import type { DepositCommitment, Frozen } from '../../model/deposit-content.rules.ts';
 import type { Plan } from '../../model/plan.rules.ts';
 import { blocksOf, planPrefix } from '../../model/rich-answer.rules.ts';
-import { type PlanBlockName, planBlock } from '../plan/blocks.component.ts';
-import { planBlockWords } from '../plan/blocks.messages.ts';
+import { planBlockWords } from '../plan/block-words.rules.ts';
+import { type PlanBlockName, planBlock } from '../plan/blocks.rules.ts';
 
 /** A longer timeline would not leave room on the first page for who pays. */
 const firstPageActionsMax = 8;

@@ -29,7 +29,7 @@ import { FigureProof, figureText } from '../dossier/figures/figure.component.tsx
 import { DeclaredGovernance } from '../dossier/governance/governance.component.tsx';
 import { modelWords } from '../letters/model/messages.ts';
 import { langOf, textIn } from '../letters/model/rules.ts';
-import { planBlockWords } from '../plan/blocks.messages.ts';
+import { planBlockWords } from '../plan/block-words.rules.ts';
 import { linesBeyond } from '../plan/lines.component.ts';
 import {
   type Changed,

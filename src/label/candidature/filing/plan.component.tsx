@@ -1,8 +1,8 @@
 import type { VNode } from 'preact';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Plan } from '../../model/plan.rules.ts';
-import { dossierBlockNames } from '../plan/blocks.component.ts';
-import { planBlockWords } from '../plan/blocks.messages.ts';
+import { planBlockWords } from '../plan/block-words.rules.ts';
+import { dossierBlockNames } from '../plan/blocks.rules.ts';
 import { PlanView } from '../plan/view.component.tsx';
 
 interface Props {

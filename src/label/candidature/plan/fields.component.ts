@@ -11,8 +11,8 @@ import {
   planPrioritiesMax,
 } from '../../model/plan.rules.ts';
 import { type FundingDraft, type PlanChange, type PlanDraft, planTextMax, planYears } from './draft.rules.ts';
-import { fundingStateNames } from './messages.ts';
 import { columnWords, funderKindNames, planWords, recordWords as w } from './page.messages.ts';
+import { fundingStateNames } from './state-names.rules.ts';
 import { centsWithoutYear } from './sums.rules.ts';
 
 /** A field is posted under the name that `planFaults` gives it. */

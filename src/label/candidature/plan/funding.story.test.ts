@@ -22,9 +22,9 @@ import type { SeenPage } from '../../../../test/harness/visitor.ts';
 import { story } from '../../../../test/harness/world.ts';
 import { engagementWords } from '../../held/follow-up/messages.ts';
 import { isSecured, type Plan } from '../../model/plan.rules.ts';
-import { planBlockWords } from './blocks.messages.ts';
-import { fundingStateNames } from './messages.ts';
+import { planBlockWords } from './block-words.rules.ts';
 import { readPlan } from './queries.ts';
+import { fundingStateNames } from './state-names.rules.ts';
 import { planSums } from './sums.rules.ts';
 
 const candidatureId = exampleId('candidature/digital-grenoble-repetition');

@@ -3,9 +3,9 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { valueText } from '#kit/blocks/value.ts';
 import { formatPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
 import type { Plan, PlanAmount } from '../../model/plan.rules.ts';
-import { targetText } from './blocks.component.ts';
-import { planBlockWords } from './blocks.messages.ts';
-import { fundingStateNames } from './messages.ts';
+import { planBlockWords } from './block-words.rules.ts';
+import { targetText } from './blocks.rules.ts';
+import { fundingStateNames } from './state-names.rules.ts';
 import { totalOf } from './sums.rules.ts';
 
 export interface PlanLine {

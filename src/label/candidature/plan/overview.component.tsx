@@ -6,7 +6,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { FormState } from '#kit/http/form.ts';
 import { BlockDrawing } from '#kit/ui/block.tsx';
 import { Card } from '#kit/ui/record/card.tsx';
-import { planBlock, targetText } from './blocks.component.ts';
+import { planBlock, targetText } from './blocks.rules.ts';
 import { Cell, type Grid, type GridRow, gridOf, RowFaults, SeenCells } from './cell.component.tsx';
 import { headRow } from './cell-names.rules.ts';
 import { PlanRemarks } from './check.component.tsx';

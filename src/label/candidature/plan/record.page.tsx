@@ -21,7 +21,7 @@ import type { Candidature } from '../candidatures/queries.ts';
 import { commitmentsPath } from '../commitments/forms.page.ts';
 import { directoryReader } from '../dossier/figures/counts.queries.ts';
 import { changePlan } from './actions.ts';
-import { targetText } from './blocks.component.ts';
+import { targetText } from './blocks.rules.ts';
 import {
   newAction,
   newFundingLine,

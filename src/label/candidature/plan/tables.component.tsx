@@ -15,16 +15,16 @@ import {
   type PlanAmount,
 } from '../../model/plan.rules.ts';
 import { lineRequestPath } from '../letters/paths.rules.ts';
-import { targetText } from './blocks.component.ts';
-import { planBlockWords } from './blocks.messages.ts';
+import { planBlockWords } from './block-words.rules.ts';
+import { targetText } from './blocks.rules.ts';
 import { Cell, type Grid, type GridRow, RowFaults } from './cell.component.tsx';
 import { newActionRow, newLineRow } from './cell-names.rules.ts';
 import { type CellRecord, cellTexts } from './cells.rules.ts';
 import { lacksLetter } from './check.rules.ts';
 import { newAction, newFundingLine, yearOf } from './draft.rules.ts';
-import { fundingStateNames } from './messages.ts';
 import { columnWords, planWords, remarkWords } from './page.messages.ts';
 import { planPath } from './paths.rules.ts';
+import { fundingStateNames } from './state-names.rules.ts';
 import { type Balance, centsWithoutYear, type PlanSums } from './sums.rules.ts';
 
 export interface PlanView {

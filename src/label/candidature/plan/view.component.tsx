@@ -4,8 +4,8 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { BlockView } from '#kit/ui/block.tsx';
 import type { Plan } from '../../model/plan.rules.ts';
 import { fileId } from '../../model/rich-answer.rules.ts';
-import { type PlanBlockName, planBlock } from './blocks.component.ts';
-import { planBlockWords } from './blocks.messages.ts';
+import { planBlockWords } from './block-words.rules.ts';
+import { type PlanBlockName, planBlock } from './blocks.rules.ts';
 
 interface Props {
   readonly plan: Plan;

@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { type DossierFile, documentsIn } from '../../candidature/downloads/dossier-file.rules.ts';
-import { planBlockWords } from '../../candidature/plan/blocks.messages.ts';
+import { planBlockWords } from '../../candidature/plan/block-words.rules.ts';
 import { planLines } from '../../candidature/plan/lines.component.ts';
 import type { ReportLine } from './fit.rules.ts';
 import { importWords } from './messages.ts';

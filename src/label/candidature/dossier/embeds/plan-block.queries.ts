@@ -7,8 +7,8 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { BlockChoice } from '#register/public.ts';
 import type { Plan } from '../../../model/plan.rules.ts';
 import { type AnswerBlock, planPrefix } from '../../../model/rich-answer.rules.ts';
-import { dossierBlockNames, planBlock } from '../../plan/blocks.component.ts';
-import { planBlockChoiceNames, planBlockWords } from '../../plan/blocks.messages.ts';
+import { planBlockChoiceNames, planBlockWords } from '../../plan/block-words.rules.ts';
+import { dossierBlockNames, planBlock } from '../../plan/blocks.rules.ts';
 import { filedPlan } from '../../plan/filed.rules.ts';
 import { readPlan } from '../../plan/queries.ts';
 

@@ -8,7 +8,7 @@ import { openSheets } from '#kit/tables/read-sheets.ts';
 import { columnLetters, SheetFault, type SheetRow } from '#kit/tables/sheet.ts';
 import type { TextFormat } from '#kit/tables/text-format.ts';
 import { type PlanChange, type PlanDraft, type PlanFault, planFaults } from '../draft.rules.ts';
-import { fundingStateNames } from '../messages.ts';
+import { fundingStateNames } from '../state-names.rules.ts';
 import { type Asker, type Doubt, FileRefusal, type LeftOut, type Place } from './doubts.rules.ts';
 import { importChanges } from './merge.rules.ts';
 import { spreadsheetWords } from './messages.ts';

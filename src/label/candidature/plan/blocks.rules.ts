@@ -5,8 +5,8 @@ import type { Block, Item, Profile } from '#kit/blocks/block.ts';
 import { exactValue } from '#kit/blocks/value.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Plan, PlanAction, PlanPost, PlanTarget } from '../../model/plan.rules.ts';
-import { planBlockWords } from './blocks.messages.ts';
-import { budgetBlock, fundersBlock, summaryBlock } from './money-blocks.component.ts';
+import { planBlockWords } from './block-words.rules.ts';
+import { budgetBlock, fundersBlock, summaryBlock } from './money-blocks.rules.ts';
 import { totalOf } from './sums.rules.ts';
 
 function countedActions({ actions }: Plan): PlanAction[] {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { valueText } from '#kit/blocks/value.ts';
 import { inThousands, sampleAction, sampleLine, samplePlan } from '../../../../test/harness/sample-plan.ts';
-import { planBlock } from './blocks.component.ts';
+import { planBlock } from './blocks.rules.ts';
 import { publicPlan } from './public.rules.ts';
 import { planSums } from './sums.rules.ts';
 

@@ -3,8 +3,8 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Block, Cell, Item, Row } from '#kit/blocks/block.ts';
 import { exactValue, type Value, valueText } from '#kit/blocks/value.ts';
 import type { FundingLine, Plan, PlanAmount } from '../../model/plan.rules.ts';
-import { planBlockWords } from './blocks.messages.ts';
-import { fundingStateNames } from './messages.ts';
+import { planBlockWords } from './block-words.rules.ts';
+import { fundingStateNames } from './state-names.rules.ts';
 import { type Balance, centsWithoutYear, planSums, totalOf } from './sums.rules.ts';
 
 /** A bar with more parts cannot be read, so the smallest share one. */
