@@ -102,7 +102,7 @@ const cellsForm = fieldForm({
   fields: cellFields,
   form: (visit, { candidature: { slug } }) => ({
     path: addressOf(visit, slug),
-    button: planWords.save[visit.lang],
+    button: { label: planWords.save[visit.lang], kind: 'secondary' },
     beside: <a href={visit.href(planPath(slug, planForms.removed))}>{planWords.removed[visit.lang]}</a>,
     data: {
       plan: '',
