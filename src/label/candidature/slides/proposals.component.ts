@@ -5,12 +5,15 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { everyEpci, type Finding, findingPrefix, keptFindings, territoriesNamed } from '#register/public.ts';
 import { labelRequestWords } from '../../core/label-request.messages.ts';
 import type { Plan, PlanAction } from '../../model/plan.rules.ts';
+import { planPrefix } from '../../model/rich-answer.rules.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import type { NoteFacts } from '../council-note/facts.queries.ts';
 import { councilPlan } from '../council-note/financing.rules.ts';
 import type { NoteContent } from '../council-note/rules.ts';
+import { planAnswerBlock } from '../dossier/embeds/plan-block.queries.ts';
 import { findBlock } from '../dossier/embeds/resolve.queries.ts';
 import { directoryReader } from '../dossier/figures/counts.queries.ts';
+import { filedPlan } from '../plan/filed.rules.ts';
 import { openingProposal, type Request, requestProposal } from './decision.component.ts';
 import { deckWords } from './deck.messages.ts';
 import { dossierProposals, figuresProposal } from './dossier.component.ts';
@@ -19,6 +22,7 @@ import { projectProposals, questionProposals } from './project.component.ts';
 import type { Proposal, TalkSlide } from './talk.rules.ts';
 import {
   championsProposal,
+  dataKey,
   dataProposal,
   findingProposal,
   supportersProposal,
@@ -111,6 +115,13 @@ export async function readDataProposal(
   return block ? dataProposal(block, lang) : undefined;
 }
 
+/** A dossier's blocks name every funder, so a slide draws them again from the plan that its audience may read. */
+function withAudiencePlan(proposal: Proposal, plan: Plan, at: Date, lang: Lang): Proposal[] {
+  if (!proposal.key.startsWith(dataKey(planPrefix))) return [proposal];
+  const block = planAnswerBlock(filedPlan(plan), proposal.key.replace(/^data-/, ''), at);
+  return block ? [dataProposal(block, lang)] : [];
+}
+
 /** `note` is that of the council to which the talk is given, if any. `wanted` are the keys that the stored talk has. */
 export async function readProposals(
   ctx: Ctx,
@@ -141,5 +152,5 @@ export async function readProposals(
     const proposal = await readDataProposal(ctx, candidature, key, lang);
     if (proposal) proposals.push(proposal);
   }
-  return proposals;
+  return proposals.flatMap((one) => withAudiencePlan(one, plan, ctx.now(), lang));
 }

@@ -11,6 +11,7 @@ import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
 import { onPeople, story } from '../../../../test/harness/world.ts';
 import { externalWords } from '../../elsewhere/external/messages.ts';
 import { externalCallsPath } from '../candidatures/navigation.component.tsx';
+import { noteWords } from '../council-note/messages.ts';
 import { slideRefusals, slideWords as w } from './messages.ts';
 
 const slug = 'digital-grenoble-repetition';
@@ -158,4 +159,18 @@ story('neither file names what is hidden', async (world) => {
     assert.match(text, /Abeille Fidèle/);
     assert.ok(!text.includes('Discret') && !text.includes(first) && !text.includes(figure));
   }
+});
+
+story('a block of the dossier names no unpledged funder on a council’s slides', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  await storePlan(world.ctx, slug);
+  await writeAnswer(lead, dossier, 'gouvernance', '![](block:plan-budget)');
+  const note = (await lead.get(`${dossier}/dossier/notes`)).form(noteWords.create);
+  const noteId = (await lead.send(note, { council: 'Armor Agglomération' })).path.split('/').at(-1);
+  await lead.post(talk, { slide: 'data-plan-budget', way: 'restore', once: crypto.randomUUID() });
+  const budgets = async (council: string, row: string): Promise<number> =>
+    pptxText(await lead.download(`${talk}.pptx?conseil=${council}`), /slides\//).split(row).length - 1;
+  assert.equal(await budgets('aucun', 'L’État (demandé)'), 2);
+  assert.equal(await budgets(noteId, 'L’État'), 0);
+  assert.equal(await budgets(noteId, 'Autres financeurs (demandé)'), 2);
 });

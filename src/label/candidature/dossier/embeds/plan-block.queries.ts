@@ -12,7 +12,7 @@ import { dossierBlockNames, planBlock } from '../../plan/blocks.rules.ts';
 import { filedPlan } from '../../plan/filed.rules.ts';
 import { readPlan } from '../../plan/queries.ts';
 
-async function dossierPlan(ctx: Ctx, candidatureId: string): Promise<Plan | null> {
+export async function dossierPlan(ctx: Ctx, candidatureId: string): Promise<Plan | null> {
   return filedPlan(await readPlan(ctx, candidatureId));
 }
 
@@ -44,16 +44,11 @@ function textsOf(block: Block, lang: Lang): AnswerBlock[Lang] {
   };
 }
 
-export async function planAnswerBlock(
-  ctx: Ctx,
-  candidatureId: string,
-  id: string,
-): Promise<AnswerBlock | null> {
+export function planAnswerBlock(plan: Plan | null, id: string, at: Date): AnswerBlock | null {
   const name = dossierBlockNames.find((one) => planPrefix + one === id);
-  const plan = name && (await dossierPlan(ctx, candidatureId));
   const fr = name && plan && planBlock(name, plan, 'fr');
   const en = name && plan && planBlock(name, plan, 'en');
   if (!fr || !en) return null;
-  const day = civilDay(ctx.now());
+  const day = civilDay(at);
   return { id, kind: 'figures', day, fr: textsOf(fr, 'fr'), en: textsOf(en, 'en'), described: { fr, en } };
 }

@@ -22,7 +22,7 @@ import { directoryReader, type InDirectory, presentedOwnFigures } from '../figur
 import { isCountedMinimum, kindOf } from '../figures/counts.rules.ts';
 import { championsBlock, championsId, championsWords } from './champions.queries.ts';
 import { communityBlock, communityId, communityWords } from './community.queries.ts';
-import { planAnswerBlock, planBlockChoices } from './plan-block.queries.ts';
+import { dossierPlan, planAnswerBlock, planBlockChoices } from './plan-block.queries.ts';
 import { readAssets } from './queries.ts';
 
 type Dossier = Pick<Candidature, 'id'>;
@@ -44,7 +44,8 @@ export async function findBlock(
   assets: readonly DossierAsset[],
   id: string,
 ): Promise<AnswerBlock | null> {
-  if (id.startsWith(planPrefix)) return planAnswerBlock(reader, dossier.id, id);
+  if (id.startsWith(planPrefix))
+    return planAnswerBlock(await dossierPlan(reader, dossier.id), id, reader.now());
   const imported = assets.filter((one) => one.kind === 'block').find((one) => one.content.id === id);
   if (imported) return imported.content;
   const block = await countedBlock(reader, dossier, id);
