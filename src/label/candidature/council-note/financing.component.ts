@@ -36,12 +36,7 @@ export function tableLines({ head, rows }: Table): string[] {
 
 export function actionTables(plan: Plan): PdfBlock[] {
   const isDescribed = plan.actions.length <= describedMax;
-  // The finding that an action answers may not be public.
-  const actions = plan.actions.map((one) => ({
-    ...one,
-    finding: null,
-    description: isDescribed ? one.description : '',
-  }));
+  const actions = plan.actions.map((one) => ({ ...one, description: isDescribed ? one.description : '' }));
   const block = planBlock('actions', { ...plan, actions }, 'fr');
   if (!block) return [];
   const table = { ...tableOf(block, block.title), head: ['Action', 'Contenu'] };

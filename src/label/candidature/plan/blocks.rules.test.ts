@@ -63,3 +63,9 @@ test('the public plan has the same sums, and names no funder who has not promise
   assert.deepEqual(planSums(shown), planSums(samplePlan));
   assert.doesNotMatch(JSON.stringify(shown.funding), /État|Métropole|Halle/);
 });
+
+test('the public plan quotes no finding', () => {
+  const finding = { key: 'champions-funds', title: 'Brume a levé 12 M€', isAnswered: false };
+  const shown = publicPlan({ ...samplePlan, actions: [sampleAction('Salon', { finding })] });
+  assert.doesNotMatch(JSON.stringify(shown), /Brume/);
+});

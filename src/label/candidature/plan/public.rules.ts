@@ -5,5 +5,7 @@ export function publicPlan(plan: Plan): Plan {
   const funding = plan.funding.map((line, rank) =>
     line.isNamedInPublic ? line : { ...line, id: `line-${rank}`, funder: '', wording: '', stateDay: null },
   );
-  return { ...plan, funding };
+  // An action keeps the words that its finding had, which may no longer be true or public.
+  const actions = plan.actions.map((action) => ({ ...action, finding: null }));
+  return { ...plan, actions, funding };
 }
