@@ -1,7 +1,7 @@
 // The differences between two plans, and how an import is taken back.
 import { isDeepStrictEqual } from 'node:util';
 import { type FundingLine, fundingStates, type Plan } from '../../../model/plan.rules.ts';
-import { type PlanChange, type PlanDraft, planFaults, planYears } from '../draft.rules.ts';
+import { type FundingDraft, type PlanChange, type PlanDraft, planFaults, planYears } from '../draft.rules.ts';
 
 interface Identified {
   readonly id: string;
@@ -79,9 +79,28 @@ function withFieldsBack<Row extends object>(before: Row, after: Row, current: Ro
   return { ...current, ...Object.fromEntries(unedited.map((key) => [key, before[key]])) };
 }
 
+/** A state is that of one funder and one total, so these go back together. They stay if a letter or a vote has come since. */
+function withLineBack(
+  before: FundingDraft,
+  after: FundingDraft,
+  current: FundingDraft,
+  isEvidenced: boolean,
+): FundingDraft {
+  const hasTerms = (one: FundingDraft, other: FundingDraft): boolean =>
+    one.funder === other.funder &&
+    one.kind === other.kind &&
+    one.amount.totalCents === other.amount.totalCents;
+  const line = withFieldsBack(before, after, current);
+  const { funder, kind, amount, statedState, statedDay } = current;
+  if (isEvidenced && !hasTerms(line, current))
+    return { ...line, funder, kind, amount, statedState, statedDay };
+  return hasTerms(line, before) ? line : { ...line, statedState, statedDay };
+}
+
 function withRowsBack<Row extends Identified>(
   [before, after, current]: readonly (readonly Row[])[],
   isInUse: (id: string) => boolean,
+  withRowBack: (before: Row, after: Row, current: Row) => Row = withFieldsBack,
 ): Row[] {
   const find = (rows: readonly Row[] | undefined, id: string): Row | undefined =>
     rows?.find((row) => row.id === id);
@@ -89,7 +108,7 @@ function withRowsBack<Row extends Identified>(
     const former = find(before, row.id);
     const imported = find(after, row.id);
     if (!imported) return [row];
-    if (former) return [withFieldsBack(former, imported, row)];
+    if (former) return [withRowBack(former, imported, row)];
     return isDeepStrictEqual(row, imported) && !isInUse(row.id) ? [] : [row];
   });
   return [...kept, ...(before ?? []).filter(({ id }) => !find(after, id) && !find(current, id))];
@@ -108,6 +127,7 @@ export function undoChanges(
   const funding = withRowsBack(
     plans.map((plan) => plan.funding),
     (id) => evidenced.has(id),
+    (former, imported, line) => withLineBack(former, imported, line, evidenced.has(line.id)),
   );
   const targets = withRowsBack(
     plans.map((plan) => plan.targets),

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { xlsxOfSheets } from '#kit/formats/xlsx.ts';
 import { emptyPlan, importedPlan } from '../../../../../test/harness/import-plan.ts';
-import { withChanges } from '../draft.rules.ts';
+import { newFundingLine, withChanges } from '../draft.rules.ts';
 import { differingPart, undoChanges } from './changes.rules.ts';
 
 interface Case {
@@ -306,6 +306,19 @@ test('an undo restores what the import changed or removed, and spares what was d
     ],
   );
   assert.deepEqual([head.priorities, funding.map(({ funder }) => funder)], [['Grandir'], ['Région']]);
+});
+
+test('an undo keeps an amount that a letter has promised, and states nothing of an edited amount', () => {
+  const planOf = (totalCents: number, statedState = 'planned') => ({
+    ...emptyPlan,
+    funding: [{ ...newFundingLine('a', 'Région'), amount: { totalCents, byYear: {} }, statedState }],
+  });
+  const record = { before: planOf(100, 'voted'), after: planOf(200) };
+  const undone = (current, evidenced = []) =>
+    withChanges(current, undoChanges(record, current, new Set(evidenced))).funding;
+  assert.deepEqual(undone(planOf(200)), record.before.funding);
+  assert.deepEqual(undone(planOf(200), ['a']), planOf(200).funding);
+  assert.deepEqual(undone(planOf(300)), planOf(300).funding);
 });
 
 test('prose, another currency and a file past the limits are refused', async () => {
