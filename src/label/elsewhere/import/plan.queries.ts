@@ -87,7 +87,11 @@ export async function readPlanImport(
   const { head, actions, funding, targets } = await readPlanDraft(ctx, candidatureId);
   const draft = { head, actions, funding, targets };
   const changes = changesOf(content, draft, localIds);
-  if (planFaults(draft, changes).length > 0) return 'left_out';
+  // Letters and notes may add commitments beyond the plan's limits, and all of them are imported before the plan.
+  const faults = planFaults(draft, changes).filter(
+    ({ code }) => code !== 'TOO_MANY_FUNDERS' && code !== 'TOO_MANY_TARGETS',
+  );
+  if (faults.length > 0) return 'left_out';
   const stored = await readLocalTeam(ctx, candidatureId);
   const team = teamOf(content, stored);
   const isSameTeam = isDeepStrictEqual(withoutPictureHash(team), withoutPictureHash(stored));
