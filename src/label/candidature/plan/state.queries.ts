@@ -160,11 +160,15 @@ export async function fundingStates(
     ),
   ];
   const evidence = Map.groupBy(found, ({ id }) => id);
+  const unlisted = found.filter(({ consent }) => consent && consent !== 'listed');
   const setbackOf = ({ id, reservation }: FundingCommitment): Setback => {
     if (broken.has(id)) return 'broken';
     return reservation === 'rejected' ? 'rejected' : null;
   };
   return new Map(
-    commitments.map((one) => [one.id, lineState(one.line, evidence.get(one.id) ?? [], setbackOf(one))]),
+    commitments.map((one) => [
+      one.id,
+      lineState(one.line, evidence.get(one.id) ?? [], setbackOf(one), unlisted),
+    ]),
   );
 }

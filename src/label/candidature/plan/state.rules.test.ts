@@ -9,7 +9,7 @@ const letter: Evidence = { state: 'promised', day: '2027-01-12', terms, consent:
 
 function stateOf(changes: Partial<FundingDraft>, evidence: Evidence[], setback: Setback = null) {
   const line = { ...newFundingLine('a', 'Banque Glycine'), amount: { totalCents: 100, byYear: {} } };
-  return lineState({ ...line, ...changes }, evidence, setback);
+  return lineState({ ...line, ...changes }, evidence, setback, []);
 }
 
 test('the most certain state wins, and says whose word it is', () => {
@@ -44,6 +44,7 @@ test('a letter without a figure promises a line without one, and not a line of z
 
 test('a rejection cancels a stated vote, and a broken promise cancels all', () => {
   assert.equal(stateOf({ statedState: 'voted' }, [], 'rejected').state, 'planned');
+  assert.equal(stateOf({ statedState: 'promised' }, [], 'rejected').state, 'planned');
   assert.equal(stateOf({ statedState: 'paid' }, [letter], 'broken').state, 'planned');
 });
 

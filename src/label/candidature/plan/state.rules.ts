@@ -30,20 +30,23 @@ type Line = Pick<FundingDraft, 'funder' | 'kind' | 'amount' | 'statedState' | 's
 /** `rejected`: its council voted against. `broken`: the follow-up found it not kept, or void. */
 export type Setback = 'rejected' | 'broken' | null;
 
-function isAbout({ funder, kind, amount }: Line, { terms }: Evidence): boolean {
+function isFrom(funder: string, { terms }: Evidence): boolean {
+  return terms?.funders.some((name) => name === funder || isSameOrganisation(name, funder)) ?? false;
+}
+
+function isAbout({ funder, kind, amount }: Line, evidence: Evidence): boolean {
+  const { terms } = evidence;
   if (!terms) return true;
-  const isFunders = terms.funders.some((name) => name === funder || isSameOrganisation(name, funder));
-  return isFunders && terms.kind === kind && terms.cents === amount.totalCents;
+  return isFrom(funder, evidence) && terms.kind === kind && terms.cents === amount.totalCents;
 }
 
 /**
  * The most certain state wins, and evidence wins over the same state as the team stated it. Evidence of another amount counts for
- * nothing. Once the funder's council has rejected the line, the team's word no longer makes it voted, or to be voted.
+ * nothing. Once the funder's council has rejected the line, the team's word no longer makes it promised, voted or to be voted.
  */
 function standingOf(line: Line, evidence: readonly Evidence[], setback: Setback): Standing {
   if (setback === 'broken') return onlyPlanned;
-  const isContradicted =
-    setback === 'rejected' && (line.statedState === 'toVote' || line.statedState === 'voted');
+  const isContradicted = setback === 'rejected' && ['toVote', 'promised', 'voted'].includes(line.statedState);
   const held = evidence.filter((one) => isAbout(line, one));
   for (const state of fundingStates.toReversed()) {
     const proof = held.findLast((one) => one.state === state);
@@ -54,10 +57,19 @@ function standingOf(line: Line, evidence: readonly Evidence[], setback: Setback)
   return onlyPlanned;
 }
 
-/** A resolution is public. Otherwise a signatory's answer comes first, then the team's choice. */
-export function lineState(line: Line, evidence: readonly Evidence[], setback: Setback): LineState {
+/**
+ * A resolution is public. Otherwise a signatory's answer comes first, then the team's choice. `unlisted` are the candidature's
+ * letters without an agreement to be named, which hold for every line of their organisation.
+ */
+export function lineState(
+  line: Line,
+  evidence: readonly Evidence[],
+  setback: Setback,
+  unlisted: readonly Evidence[],
+): LineState {
   const standing = standingOf(line, evidence, setback);
-  const consents = evidence.flatMap(({ consent }) => consent ?? []);
+  const letters = [...evidence, ...unlisted.filter((one) => isFrom(line.funder, one))];
+  const consents = letters.flatMap(({ consent }) => consent ?? []);
   const isResolved = evidence.some(({ state }) => state === 'voted');
   const hasAgreed = isSecured(standing) && consents.every((consent) => consent === 'listed');
   const isNamedInPublic = isResolved || hasAgreed || (line.mayBeNamed && !consents.includes('refused'));
