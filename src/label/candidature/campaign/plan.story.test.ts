@@ -7,7 +7,7 @@ import { sqlOn } from '../../../../test/harness/other-file.ts';
 import { canReadPdf, pdfText } from '../../../../test/harness/pdf-text.ts';
 import { samplePlan } from '../../../../test/harness/sample-plan.ts';
 import { storePlan } from '../../../../test/harness/store-plan.ts';
-import { previewAnnouncement, startExternal } from '../../../../test/harness/support-steps.ts';
+import { previewAnnouncement, startExternal, uploadLetter } from '../../../../test/harness/support-steps.ts';
 import { onPeople } from '../../../../test/harness/world.ts';
 import { findCandidature } from '../candidatures/queries.ts';
 import { campaignWords as w } from './messages.ts';
@@ -29,7 +29,8 @@ onPeople(
     assert.deepEqual(await readCards(ctx, links), []);
 
     await lead.send(preview.form(w.publish));
-    await storePlan(world.ctx, slug, { ...samplePlan, ambition: 'Une autre ambition.' });
+    const funding = samplePlan.funding.map((line) => ({ ...line, isNamedInPublic: false }));
+    await storePlan(world.ctx, slug, { ...samplePlan, ambition: 'Une autre ambition.', funding });
     (await visitor.get(dossier))
       .shows(samplePlan.ambition, 'Ouvrir le totem', 'La Région', 'Autres financeurs', '3,3 M€')
       .lacks('L’État', 'Halle des Cimes (', 'Une autre ambition.');
@@ -44,6 +45,11 @@ onPeople(
       secured: { cents: 150_000_000 },
     });
 
+    const pledge = { promise: 'cash', promise_wording: 'Financer le projet', promise_amount: '800 000' };
+    (await visitor.get(dossier)).shows('Entreprises partenaires');
+    await uploadLetter(lead, dossier, 'Entreprises partenaires', { ...pledge, listed: false });
+    (await visitor.get(dossier)).shows('La Région').lacks('Entreprises partenaires');
+
     const [{ key }] = call.content.criteria[0].questions;
     await writeAnswer(lead, dossier, key, 'Nos moyens.\n\n![](block:plan-budget)');
     (await lead.get(`${dossier}/dossier/questions/${key}`)).withStatus(200);
@@ -52,5 +58,7 @@ onPeople(
     const text = pdfText(pdf).replace(/\s+/g, ' ');
     assert.match(text, /Une autre ambition\..*Ce que nous ferons.*Qui paie.*Nos moyens\..*3 ?300 ?000 ?€/);
     assert.equal(text.split('45 % du budget est promis ou voté').length, 2);
+    assert.match(text, /Financer le projet L’État \(demandé\) 500/);
+    assert.match(text, /45 contrats signés \(échéance : 2029\)/);
   },
 );

@@ -30,6 +30,7 @@ import { overviewWords } from '../filing/overview.messages.ts';
 import { repeatsPromise } from '../letters/line.rules.ts';
 import { pledgeId } from '../letters/pledge.rules.ts';
 import { planBlockWords } from '../plan/block-words.rules.ts';
+import { ownerWithState } from '../plan/state-names.rules.ts';
 import { type Printing, pictureOf, writtenBlocks } from './answer-blocks.component.ts';
 import { attachmentName, attachmentsOf, printedSlotName } from './attachments.component.ts';
 import { PrintedFigures } from './figures.component.ts';
@@ -214,7 +215,7 @@ function cents({ amountCents }: DepositCommitment): bigint | null {
 }
 
 export function commitmentTable(
-  commitments: readonly DepositCommitment[],
+  { commitments, plan }: Pick<Frozen, 'commitments' | 'plan'>,
   lang: Lang,
   isEarlier = false,
 ): PdfBlock {
@@ -223,7 +224,7 @@ export function commitmentTable(
     (one.wording[lang] ?? one.wording.fr) +
       (one.target ? `\n${targetText(one.target, lang)}` : '') +
       (one.votes ? `\n${votesText(one.votes, lang)}` : ''),
-    one.owner,
+    ownerWithState(one, plan, lang),
     amountText(one.kind, cents(one), lang),
     formatPartialDate(one.due, lang),
   ]);
@@ -251,7 +252,7 @@ function commitmentBlocks({ content, deposit }: PrintedDossier, lang: Lang): Doc
   });
   const isWorthAChart = !plan && items.filter((one) => one.value.amount !== null).length > 1;
   return [
-    commitmentTable(commitments, lang, deposit !== null && !overview),
+    commitmentTable({ ...content, commitments }, lang, deposit !== null && !overview),
     ...(isWorthAChart ? [blockPart({ kind: 'chart', shape: 'bars', title: w.cashByPartner, items })] : []),
   ];
 }

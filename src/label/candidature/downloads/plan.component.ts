@@ -6,6 +6,7 @@ import type { Plan } from '../../model/plan.rules.ts';
 import { blocksOf, planPrefix } from '../../model/rich-answer.rules.ts';
 import { planBlockWords } from '../plan/block-words.rules.ts';
 import { type PlanBlockName, planBlock } from '../plan/blocks.rules.ts';
+import type { PrintedDossier } from './queries.ts';
 
 /** A longer timeline would not leave room on the first page for who pays. */
 const firstPageActionsMax = 8;
@@ -54,13 +55,19 @@ export function planChapter(content: Frozen, lang: Lang): DocumentPart[] {
     : [];
 }
 
-/** Without the measured targets that the plan's own blocks print. */
-export function commitmentsBeside({ commitments, plan }: Frozen): readonly DepositCommitment[] {
+/** Without the measured targets that the plan's own blocks print. Those give no owner, and an indicator's name only. */
+export function commitmentsBeside({
+  commitments,
+  plan,
+  carrier,
+}: PrintedDossier['content']): readonly DepositCommitment[] {
   const running = new Set(plan?.actions.filter((action) => action.isRunningCosts).map(({ id }) => id));
   const printed = new Set(
     plan?.targets
       .filter(({ value, actionId }) => value !== null && !running.has(actionId ?? ''))
       .map(({ id }) => id),
   );
-  return commitments.filter((one) => !printed.has(one.id) || one.votes !== undefined);
+  return commitments.filter(
+    (one) => !printed.has(one.id) || one.votes || one.target || one.owner !== carrier,
+  );
 }

@@ -24,6 +24,7 @@ import { votesText } from '../commitments/resolution.component.tsx';
 import { AnswerText } from '../dossier/answers/text.component.tsx';
 import { FigureProof, figureText } from '../dossier/figures/figure.component.tsx';
 import { letterAddress, pieceAddress } from '../dossier/pieces/slots.component.tsx';
+import { ownerWithState } from '../plan/state-names.rules.ts';
 import { filingWords } from './messages.ts';
 import { DossierNotes } from './overview.component.tsx';
 
@@ -221,7 +222,7 @@ export function Blank({ visit, filled }: { visit: Visit; filled: Filled<unknown>
 type FrozenSupportProps = {
   readonly visit: Visit;
   readonly slug: string;
-  readonly content: Pick<DepositContent, 'letters' | 'commitments' | 'recommendations'>;
+  readonly content: Pick<DepositContent, 'letters' | 'commitments' | 'plan' | 'recommendations'>;
   /** A guest reads who signed: the letters themselves are not lent. */
   readonly reader?: 'guest';
   /** Where its reader finds a letter, when that is not where the team does. */
@@ -265,7 +266,7 @@ export function FrozenSupport({ visit, slug, content, reader, letterAt }: Frozen
                 {lang === 'en' && one.wording.en !== null ? one.wording.en : one.wording.fr}
               </dt>
               <dd>
-                {one.owner}. {w.amount}{' '}
+                {ownerWithState(one, content.plan, lang)}. {w.amount}{' '}
                 {formatAmount(one.amountCents === null ? null : BigInt(one.amountCents), lang)}
                 {one.kind === 'in_kind' && ` (${w.inKind})`}. {w.due} {formatPartialDate(one.due, lang)}.
                 {one.target && ` ${targetText(one.target, lang)}.`}

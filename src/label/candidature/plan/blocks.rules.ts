@@ -75,11 +75,13 @@ function actionProfile(plan: Plan, action: PlanAction, lang: Lang): Profile {
   const w = inLang(planBlockWords, lang);
   const { finding } = action;
   const targets = plan.targets.filter((target) => target.actionId === action.id);
+  const withDue = (target: PlanTarget): string =>
+    targetText(target, lang) + (target.due ? ` (${w.byDate(formatPartialDate(target.due, lang))})` : '');
   const facts = [
     { label: w.cost, value: totalOf([action.cost]) },
     { label: w.lead, value: action.lead ?? '' },
     { label: w.dates, value: datesText(action, lang) },
-    { label: w.target, value: targets.map((target) => targetText(target, lang)).join(', ') },
+    { label: w.target, value: targets.map(withDue).join(', ') },
   ];
   const basis = finding && (finding.isAnswered ? w.answers : w.buildsOn)(finding.title);
   return {

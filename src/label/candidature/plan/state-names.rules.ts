@@ -1,5 +1,5 @@
-import type { Said } from '#kit/base/i18n.ts';
-import type { FundingState } from '../../model/plan.rules.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import { type FundingState, isSecured, type Plan } from '../../model/plan.rules.ts';
 
 export const fundingStateNames: Readonly<Record<FundingState, Said>> = {
   planned: { fr: 'prévu', en: 'planned' },
@@ -9,3 +9,13 @@ export const fundingStateNames: Readonly<Record<FundingState, Said>> = {
   voted: { fr: 'voté', en: 'voted' },
   paid: { fr: 'versé', en: 'paid' },
 };
+
+/** For a list of commitments, in which a funder who has not pledged must be told apart: « L’État (demandé) ». */
+export function ownerWithState(
+  { id, owner }: { readonly id: string; readonly owner: string },
+  plan: Plan | undefined,
+  lang: Lang,
+): string {
+  const line = plan?.funding.find((one) => one.id === id);
+  return line && !isSecured(line) ? `${owner} (${fundingStateNames[line.state][lang]})` : owner;
+}

@@ -10,7 +10,7 @@ import {
   writeAnswer,
 } from '../../../../test/harness/dossier-steps.ts';
 import { pictureFile } from '../../../../test/harness/rich-answer-steps.ts';
-import { samplePlan } from '../../../../test/harness/sample-plan.ts';
+import { sampleLine, samplePlan } from '../../../../test/harness/sample-plan.ts';
 import { storePlan } from '../../../../test/harness/store-plan.ts';
 import { withOtherSite } from '../../../../test/harness/two-sites.ts';
 import { onEmpty } from '../../../../test/harness/world.ts';
@@ -22,6 +22,7 @@ import { readPlan } from '../../candidature/plan/queries.ts';
 import { storeLocalTeam } from '../../candidature/plan/team/actions.ts';
 import { pictureSize } from '../../model/rich-answer.rules.ts';
 import { importWords as w } from './messages.ts';
+import { readPlanImport } from './plan.queries.ts';
 
 async function storeTeam({ ctx }, id) {
   const { value: image } = await storeImage(
@@ -67,9 +68,13 @@ onEmpty(
         const lines = planLines(await readPlan(home.ctx, homeId), 'fr');
         assert.deepEqual(planLines(await readPlan(national.ctx, id), 'fr'), lines);
         (await uploadZip(applicant, zip)).shows(w.unchanged);
+        const funding = Array.from({ length: 101 }, (_, rank) => sampleLine(`Fonds ${rank}`));
+        const ids = new Map(funding.map((line) => [line.id, crypto.randomUUID()]));
+        assert.notEqual(await readPlanImport(national.ctx, id, { ...samplePlan, funding }, ids), 'left_out');
 
         const { path } = await applicant.send(filing.form(filingWords.button), { attests: true });
         const filed = (await office.get(path)).shows(samplePlan.ambition, '3 300 000 €', 'Reste à trouver');
+        filed.shows('L’État (demandé). Montant', 'La Région. Montant');
         assert.equal(filed.text.split('Qui paie le budget').length, 3, 'in the plan, and in an answer');
         (await office.get('/instruction')).shows('Coût du projet', '3,3 M€');
         (await office.get(`/instruction/${slug}`)).shows(samplePlan.ambition);

@@ -18,7 +18,7 @@ import { entrustedDeposit } from '../../scoring/reviews.queries.ts';
 import { invitedNames } from '../advice.queries.ts';
 
 export interface FiledFigures
-  extends Pick<DepositContent, 'number' | 'carrier' | 'summary' | 'figures' | 'commitments'> {
+  extends Pick<DepositContent, 'number' | 'carrier' | 'summary' | 'figures' | 'commitments' | 'plan'> {
   readonly at: Date;
   /** The councils' votes as of today, since one may come after the filing. */
   readonly deliberations: readonly CitedDeliberation[];
@@ -78,7 +78,7 @@ export async function readBriefing(ctx: Ctx, jury: ReviewedJurySession): Promise
 async function filedFigures(ctx: Ctx, candidatureId: string): Promise<FiledFigures | null> {
   const deposit = await entrustedDeposit(ctx, candidatureId);
   if (!deposit) return null;
-  const { carrier, summary, figures, commitments, questionnaire, call } = deposit.content;
+  const { carrier, summary, figures, commitments, plan, questionnaire, call } = deposit.content;
   const { indicators } = (await answeredCall(ctx, call)).content;
   const votes = await recordedVotes(ctx, `label/candidature/${candidatureId}`);
   return {
@@ -88,6 +88,7 @@ async function filedFigures(ctx: Ctx, candidatureId: string): Promise<FiledFigur
     ...(summary && { summary }),
     figures,
     commitments,
+    ...(plan && { plan }),
     deliberations: votesHeldBy(votes, ctx.now()),
     questionnaire,
     indicators,

@@ -55,7 +55,7 @@ function supportBlocks({ filed }: BriefingDossier, lang: Lang): PdfBlock[] {
   const votes = resolutionBlocks({ deliberations }, lang);
   const heading: PdfBlock = { kind: 'heading', level: 2, text: filingWords.resolutions[lang] };
   return [
-    ...(commitments.length > 0 ? [commitmentTable(commitments, lang)] : []),
+    ...(commitments.length > 0 ? [commitmentTable(filed, lang)] : []),
     ...(votes.length > 0 ? [heading, ...votes] : []),
   ];
 }
