@@ -39,6 +39,16 @@ test('a row is typed by keyboard, each cell is saved when it is left, and nothin
   assert.equal(await cell('Totem, Pilote').inputValue(), 'La Ville');
   assert.equal(await cell('Nouvelle action, Action').inputValue(), '');
 
+  await cell('Nouvelle action, Action').focus();
+  for (const text of ['Salon', '', '2028', '2027']) {
+    await page.keyboard.type(text);
+    await page.keyboard.press('Tab');
+  }
+  await page.locator('.plan-faults p', { hasText: /début/ }).waitFor();
+  await cell('Salon, Début').fill('2026');
+  await page.keyboard.press('Shift+Tab');
+  await page.locator('.plan-faults p').waitFor({ state: 'detached' });
+
   const colleague = await open('territory-editor');
   const lead = await cell('Totem, Pilote').getAttribute('name');
   await colleague.locator(`[name="${lead}"]`).fill('Le Port');

@@ -110,6 +110,13 @@ export function xlsxOfGrids(sheets: readonly GridSheet[]): Promise<Uint8Array> {
       name,
       columns: widths.map((width) => ({ width })),
       rows: rows.map((row) => row.map(cellOf)),
+      pageSetup: {
+        paperSize: 'a4',
+        orientation: 'landscape',
+        fitToPage: true,
+        fitToWidth: 1,
+        fitToHeight: 0,
+      },
       ...(hasHeader && { freezePane: { rows: 1, columns: 1 } }),
     })),
   });

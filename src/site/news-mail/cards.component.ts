@@ -96,16 +96,15 @@ async function findingCard(ctx: Ctx, key: string): Promise<Content | null> {
   };
 }
 
-/** With the plan's figures and actions, where the page shows them. They name no funder. */
+/** With the plan's actions, where the page shows them. */
 async function candidatureCard(ctx: Ctx, slug: string): Promise<Content | null> {
   const [announced] = await listAnnounced(ctx, slug);
   if (!announced || announced.organisationId !== ctx.territory?.id) return null;
   const { title, call, pitch, plan } = announced.content;
-  const lines = (lang: Lang): string[] =>
-    (['summary', 'timeline'] as const).flatMap((name) => {
-      const block = plan && planBlock(name, plan, lang);
-      return block ? blockLines(block, lang).slice(0, planLinesMax) : [];
-    });
+  const lines = (lang: Lang): string[] => {
+    const timeline = plan && planBlock('timeline', plan, lang);
+    return timeline ? blockLines(timeline, lang).slice(0, planLinesMax) : [];
+  };
   return {
     title,
     when: call,

@@ -13,7 +13,7 @@ export async function announcedLinks({ ctx, lang, href }: Visit): Promise<VNode[
         <a href={href(`/candidatures/${slug}`)}>{content.title[lang]}</a>
       </p>
       <p>{content.pitch[lang] || content.pitch.fr}</p>
-      {content.plan && <PlanView plan={content.plan} lang={lang} names={['summary', 'timeline']} />}
+      {content.plan && <PlanView plan={content.plan} lang={lang} names={['timeline']} />}
     </Notice>
   ));
 }

@@ -16,8 +16,8 @@ export const campaignWords = {
   hashtag: { fr: 'Hashtag', en: 'Hashtag' },
   showsPlan: { fr: 'Montrer le projet', en: 'Show the project' },
   showsPlanHint: {
-    fr: 'L’ambition, les actions, l’équipe, le lieu et qui paie. Un financeur qui n’a rien promis n’est pas nommé, sauf si vous l’avez choisi dans le plan.',
-    en: 'The ambition, the actions, the team, the building and who pays. A funder who has pledged nothing is not named, unless you chose so in the plan.',
+    fr: 'L’ambition, les actions, l’équipe, le lieu et qui paie. La page d’accueil reprend l’ambition et les actions. Un financeur qui n’a rien promis n’est pas nommé, sauf si vous l’avez choisi dans le plan.',
+    en: 'The ambition, the actions, the team, the building and who pays. The home page repeats the ambition and the actions. A funder who has pledged nothing is not named, unless you chose so in the plan.',
   },
   blocks: { fr: 'À reprendre de l’annuaire public', en: 'From the public directory' },
   indicators: { fr: 'Chiffres du dossier à publier', en: 'Figures from the application to publish' },

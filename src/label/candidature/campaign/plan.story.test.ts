@@ -34,9 +34,9 @@ onPeople(
     (await visitor.get(dossier))
       .shows(samplePlan.ambition, 'Ouvrir le totem', 'La Région', 'Autres financeurs', '3,3 M€')
       .lacks('L’État', 'Halle des Cimes (', 'Une autre ambition.');
-    (await visitor.get('/')).shows(samplePlan.ambition, '3,3 M€');
+    (await visitor.get('/')).shows(samplePlan.ambition, 'Ouvrir le totem').lacks('à trouver');
     const [card] = await readCards(ctx, links);
-    assert.match(card.summary.fr, /3,3\sM€.*Ouvrir le totem/);
+    assert.match(card.summary.fr, /laboratoires.*Ouvrir le totem.*300\sk€/);
 
     const { sums } = await (await apiAs(world, 'territory-lead')).done('GET', `/plans/${id}`);
     assert.partialDeepStrictEqual(sums, {

@@ -41,12 +41,19 @@ async function otherLettersOn(
   );
 }
 
-/** The line that this letter answers. If another organisation has already promised it, the letter's pledge is a line of its own. */
+/** The line that this letter answers. If it is now another funder's, or another organisation has already promised it, the letter's pledge is a line of its own. */
 async function takeLine(tx: Tx, letter: LetterContent): Promise<AskedLine | null> {
   const line = promisesFunding(letter) && (await requestedLine({ db: readOnly(tx) }, letter.invitationId));
   if (!line) return null;
   const others = await otherLettersOn(tx, letter, line.id);
-  if (others.every((one) => isSameOrganisation(one.structureName, letter.structureName))) return line;
+  const stored = await findCommitment({ db: readOnly(tx) }, line.id, { withdrawn: true });
+  const isStillTheirs =
+    !stored ||
+    [line.funder, letter.structureName].some(
+      (name) => name === stored.owner || isSameOrganisation(name, stored.owner),
+    );
+  if (isStillTheirs && others.every((one) => isSameOrganisation(one.structureName, letter.structureName)))
+    return line;
   await storeLine(tx, letter.invitationId, null);
   return null;
 }

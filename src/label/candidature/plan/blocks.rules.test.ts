@@ -62,6 +62,7 @@ test('the public plan has the same sums, and names no funder who has not promise
   const shown = publicPlan(samplePlan);
   assert.deepEqual(planSums(shown), planSums(samplePlan));
   assert.doesNotMatch(JSON.stringify(shown.funding), /État|Métropole|Halle/);
+  assert.equal(shown.place.provider, null);
 });
 
 test('the public plan quotes no finding', () => {

@@ -1,11 +1,19 @@
 // What a filed version keeps of the plan.
 import type { Plan } from '../../model/plan.rules.ts';
 
-/** The commitments and the board are filed in any case, and do not make a plan alone. */
+/** The commitments and the board are filed in any case. They make a plan once a line has years, or is not yet a pledge. */
 function isStarted({ ambition, priorities, actions, funding, posts, place }: Plan): boolean {
-  const hasYears = funding.some((line) => Object.keys(line.amount.byYear).length > 0);
+  const hasPlannedLine = funding.some(
+    ({ amount, state, funderKind }) =>
+      Object.keys(amount.byYear).length > 0 ||
+      state === 'asked' ||
+      (state === 'planned' && funderKind !== 'council'),
+  );
   return (
-    ambition !== '' || priorities.length + actions.length + posts.length > 0 || place !== null || hasYears
+    ambition !== '' ||
+    priorities.length + actions.length + posts.length > 0 ||
+    place !== null ||
+    hasPlannedLine
   );
 }
 

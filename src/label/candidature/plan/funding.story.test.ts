@@ -14,7 +14,7 @@ import {
   stateOf,
   yearsOf,
 } from '../../../../test/harness/random-plan.ts';
-import { samplePlan } from '../../../../test/harness/sample-plan.ts';
+import { inThousands, sampleLine, samplePlan } from '../../../../test/harness/sample-plan.ts';
 import { seedsToPlay } from '../../../../test/harness/seeds.ts';
 import { storePlan } from '../../../../test/harness/store-plan.ts';
 import { storedRow } from '../../../../test/harness/stored.ts';
@@ -22,6 +22,9 @@ import type { SeenPage } from '../../../../test/harness/visitor.ts';
 import { story } from '../../../../test/harness/world.ts';
 import { engagementWords } from '../../held/follow-up/messages.ts';
 import { isSecured, type Plan } from '../../model/plan.rules.ts';
+import { letterWords } from '../letters/messages.ts';
+import { lineRequestPath } from '../letters/paths.rules.ts';
+import { letterSigningWords } from '../letters/signing.messages.ts';
 import { planBlockWords } from './block-words.rules.ts';
 import { readPlan } from './queries.ts';
 import { fundingStateNames } from './state-names.rules.ts';
@@ -177,4 +180,27 @@ story('publishing the commitments leaves out the funders who have not promised',
   const promised = samplePlan.funding.find(isSecured) ?? assert.fail();
   for (const path of ['/candidatures/essai/suivi', '/candidatures/essai/engagements'])
     (await world.visitor().get(path)).shows(promised.funder).lacks(asked.funder);
+});
+
+story('a letter does not take a line that was since given to another funder', async (world) => {
+  const slug = 'digital-grenoble-repetition';
+  const storeLine = (funder: string) => {
+    const funding = [sampleLine(funder, { id: 'line', amount: inThousands(100) })];
+    return storePlan(world.ctx, slug, { ...samplePlan, funding });
+  };
+  await storeLine('Banque du Lac');
+  const { id } = (await readPlan(world.ctx, candidatureId)).funding.at(-1);
+  const lead = await world.enter('mandate/territory-lead');
+  const request = (await lead.get(lineRequestPath(slug, id))).form(letterWords.invite);
+  const sent = await lead.send(request, { email: 'banque@exemple.invalid' });
+  await storeLine('Fondation des Cimes');
+  const signatory = world.visitor();
+  const link = sent.root.querySelector('.notice a[href^="/lettres/"]').getAttribute('href');
+  const letter = { name: 'Ada Fictive', capacity: 'Directrice', body: 'Nous soutenons ce projet.' };
+  const preview = await signatory.send((await signatory.get(link)).form(letterSigningWords.preview), letter);
+  await signatory.send(preview.form(letterSigningWords.sign));
+  assert.partialDeepStrictEqual((await readPlan(world.ctx, candidatureId)).funding.slice(-2), [
+    { id, funder: 'Fondation des Cimes', state: 'planned' },
+    { funder: 'Banque du Lac', state: 'promised' },
+  ]);
 });

@@ -11,6 +11,8 @@ const cellSelector = 'form[data-plan] [data-seen]';
 
 /** The cells that were refused, which only their author sends again. */
 const faults = new WeakMap<Control, Failure>();
+/** Of those, the ones that another cell of their row can put right. A colleague's change is never overwritten unasked. */
+const retried = new WeakSet<Control>();
 /** Saves run one after the other. */
 let queue: Promise<void> = Promise.resolve();
 let waiting = 0;
@@ -87,15 +89,17 @@ async function send(cell: Control): Promise<void> {
   const row = cell.closest('tr');
   const addedId = row?.dataset['newId'];
   faults.delete(cell);
+  retried.delete(cell);
   if (!isEdited(cell)) return showFaults(form);
   if (addedId && cellsIn(row)[0] !== cell) {
     faults.set(cell, { ok: false, cause: 'offline', message: textOf(form, 'nameFirst') });
     return showFaults(form);
   }
   const text = currentValue(cell);
+  const { seen } = cell.dataset;
   const body = new URLSearchParams({
     once: randomId(),
-    [seenField]: `${cell.name}:${cell.dataset['seen']}`,
+    [seenField]: `${cell.name}:${seen}`,
     [cell.name]: text,
     ...(addedId && { [addedField]: addedId }),
   });
@@ -106,6 +110,9 @@ async function send(cell: Control): Promise<void> {
   else faults.set(cell, sent);
   if (sent.ok && row && addedId) nameRow(row, addedId);
   if (sent.ok || sent.cause === 'refused') await refresh(form, cell);
+  if (!sent.ok && sent.cause === 'refused' && cell.dataset['seen'] === seen) retried.add(cell);
+  const refused = cellsIn(row).filter((one) => retried.has(one) && one !== document.activeElement);
+  if (sent.ok) refused.forEach(save);
   showFaults(form);
   announce(sent.ok ? textOf(form, 'saved') : sent.message);
 }

@@ -49,7 +49,7 @@ export const planWords = {
   },
   removed: { fr: 'Éléments retirés', en: 'Removed items' },
   team: { fr: 'L’équipe et le lieu', en: 'The team and the building' },
-  editTeam: { fr: 'Compléter', en: 'Complete' },
+  editTeam: { fr: 'Compléter', en: 'Fill in' },
   noTeam: { fr: 'Aucun poste ni lieu n’est encore décrit.', en: 'No post or building is described yet.' },
   posts: {
     fr: (all: number, open: number) =>

@@ -1,3 +1,4 @@
+import { isSameOrganisation } from '#register/public.ts';
 import type { Plan } from '../../model/plan.rules.ts';
 
 /** The plan with the same sums, but with a blank name and wording for each funder that may not be named. */
@@ -7,5 +8,11 @@ export function publicPlan(plan: Plan): Plan {
   );
   // An action keeps the words that its finding had, which may no longer be true or public.
   const actions = plan.actions.map((action) => ({ ...action, finding: null }));
-  return { ...plan, actions, funding };
+  const provider = plan.place?.provider;
+  const providersLines = plan.funding.filter(
+    ({ funder }) => provider && (funder === provider || isSameOrganisation(funder, provider)),
+  );
+  const isWithheld = providersLines.length > 0 && !providersLines.some((line) => line.isNamedInPublic);
+  const place = plan.place && isWithheld ? { ...plan.place, provider: null } : plan.place;
+  return { ...plan, actions, funding, place };
 }

@@ -7,6 +7,7 @@ import {
   fields,
   headingRole,
   isCodeHeading,
+  isObjectiveHeading,
   looksLikeNumber,
   type Side,
   sideOf,
@@ -88,6 +89,7 @@ function guessRole(
     );
     if (!has('title')) return known ?? (isList && !isNamedLater ? 'title' : 'ignored');
     if (startsList && (known || heading === '')) return 'title';
+    if (isObjectiveHeading(heading)) return undefined;
     return known && cells.length > 0 && sideOfHeading(heading) ? undefined : 'ignored';
   }
   if (known === 'target' && !has('title') && !later.some((other) => headingRole(other.heading) === 'title'))

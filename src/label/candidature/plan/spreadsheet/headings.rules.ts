@@ -94,6 +94,11 @@ export function headingRole(heading: string): string | undefined {
   return sideOf(heading) && 'title';
 }
 
+/** Its cells may be targets or descriptions. */
+export function isObjectiveHeading(heading: string): boolean {
+  return /^(objectifs?|objectives?|goals?)$/.test(bareWords(heading));
+}
+
 /** Its numbers are not money. */
 export function isCodeHeading(heading: string): boolean {
   return (

@@ -24,6 +24,11 @@ const cases: Record<string, Case> = {
     costs: ['Salon 3000 (2027: 1000, 2028: 2000)', 'Loyer 8000 (2027: 4000, 2028: 4000)'],
     income: ['Région 11000 (2027: 5000, 2028: 6000)'],
   },
+  'a column of objectives, which may be targets or descriptions': {
+    file: 'Action;Objectif;Coût €\nSalon;40 exposants;9',
+    answers: { column: 'description' },
+    costs: ['Salon 9'],
+  },
   'totals above their lines': {
     file: 'Poste;€\nDépenses;70\nSalon;30\nLoyer;40\nRecettes;60\nRégion;50\nVille;10',
     costs: ['Salon 30', 'Loyer 40'],
