@@ -6,7 +6,7 @@ import { blockLines, blockTable, itemText, labelled, profileFacts } from '../blo
 import { type BlockPart, type DesignedDocument, imageFileName, storedPicture } from './designed-document.ts';
 import { documentColours } from './document-colours.ts';
 import type { SetText } from './pdf-text.ts';
-import { ruledTable } from './rich-text-blocks.ts';
+import { ruledTables } from './rich-text-blocks.ts';
 import { linkedPicture, writtenTableData } from './written-data.ts';
 
 export interface Setting extends Pick<DesignedDocument, 'lang' | 'colour' | 'images'> {
@@ -174,8 +174,10 @@ function contentData(
       const items = block.items.map((one, at) => profileData(one, block.isRanked ? at + 1 : null, setting));
       return { kind: 'profiles', layout: profilesLayout(block, hasHeadings), hasHeadings, items };
     }
-    case 'table':
-      return writtenTableData(ruledTable(blockTable(block, setting.lang)), setting.set);
+    case 'table': {
+      const tables = ruledTables(blockTable(block, setting.lang));
+      return { kind: 'tables', tables: tables.map((table) => writtenTableData(table, setting.set)) };
+    }
     case 'picture':
       return pictureData(block, setting);
     default:

@@ -108,7 +108,7 @@
 #let block-content(it, sticky: false) = {
   if it.kind == "figures" { figures(it.items) }
   if it.kind == "profiles" { profiles(it) }
-  if it.kind == "writtenTable" { written-table(it) }
+  if it.kind == "tables" { for each in it.tables { written-table(each) } }
   if it.kind == "drawing" { drawing(it.pieces, sticky: sticky) }
   if it.kind == "picture" {
     let picture = block(breakable: false, {

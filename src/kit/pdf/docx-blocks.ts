@@ -19,7 +19,7 @@ import {
   tight,
   type Writer,
 } from './docx-text.ts';
-import { ruledTable } from './rich-text-blocks.ts';
+import { ruledTables } from './rich-text-blocks.ts';
 
 /** `from` and `to` are shares of the axis. */
 interface Bar {
@@ -147,7 +147,12 @@ function profileTable({ items, isRanked }: BlockOf<'profiles'>, writer: Writer):
 function contentParts({ block, itemNotes = [] }: BlockPart, writer: Writer): DocxPart[] {
   if (block.kind === 'figures') return figureCards(block.items, itemNotes, writer);
   if (block.kind === 'profiles') return profileTable(block, writer);
-  if (block.kind === 'table') return [writtenTable(ruledTable(blockTable(block, writer.lang)), writer)];
+  if (block.kind === 'table')
+    // Two tables that touch would become one.
+    return ruledTables(blockTable(block, writer.lang)).flatMap((table, rank) => [
+      ...(rank > 0 ? [new Paragraph({})] : []),
+      writtenTable(table, writer),
+    ]);
   if (block.kind !== 'picture') return drawingTable(block, writer);
   const picture = storedPicture(block, writer.images);
   const items = picture ? block.items : [...block.items, ...(block.values ?? [])];

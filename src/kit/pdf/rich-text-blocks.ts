@@ -47,7 +47,7 @@ export function printedRow({ pictures }: PictureRow, textWidth?: number): Printe
 }
 
 /** A table of plain texts. A column of values, or of texts that are numbers, is set to the right. */
-export function ruledTable({ head, rows, isNumeric }: TextTable): WrittenTable {
+function ruledTable({ head, rows, isNumeric }: TextTable): WrittenTable {
   const all = head.length > 0 ? [{ cells: head, isTotal: false }, ...rows] : rows;
   const texts = all.map(({ cells }) => cells.map((text) => ({ text, colspan: 1, rowspan: 1 })));
   const cells = alignedCells({ hasHeader: head.length > 0, rows: texts }).flatMap((row, y) =>
@@ -58,6 +58,25 @@ export function ruledTable({ head, rows, isNumeric }: TextTable): WrittenTable {
   );
   const totalRows = all.flatMap(({ isTotal }, y) => (isTotal ? y : []));
   return { ...sizedTable(cells, head.length > 0 ? 1 : 0, 9.5), isRuled: true, totalRows };
+}
+
+const readableFontSize = 8.5;
+
+/** A table that would need smaller type is split between its columns. Each part repeats the first. */
+export function ruledTables(table: TextTable): WrittenTable[] {
+  const whole = ruledTable(table);
+  const count = table.isNumeric.length;
+  if (whole.fontSize >= readableFontSize || count <= 2) return [whole];
+  const part = (from: number, to: number): TextTable => {
+    const columns = <Cell>(cells: readonly Cell[]): Cell[] => [
+      ...cells.slice(0, 1),
+      ...cells.slice(from, to),
+    ];
+    const rows = table.rows.map((row) => ({ ...row, cells: columns(row.cells) }));
+    return { head: columns(table.head), rows, isNumeric: columns(table.isNumeric) };
+  };
+  const middle = Math.ceil((count + 1) / 2);
+  return [...ruledTables(part(1, middle)), ...ruledTables(part(middle, count))];
 }
 
 /** In points. */

@@ -61,6 +61,10 @@ export const planBlockWords = {
     fr: (lines: string) => `En nature, à part : ${lines}.`,
     en: (lines: string) => `In kind, counted apart: ${lines}.`,
   },
+  contributions: {
+    fr: (count: number) => counted(count, 'fr', 'apport'),
+    en: (count: number) => counted(count, 'en', 'contribution'),
+  },
   withoutFigure: { fr: 'sans montant', en: 'no amount given' },
   unknownAmounts: {
     fr: 'Certains montants ne sont pas connus, et ne comptent pas pour zéro.',

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { blockTable } from '#kit/blocks/text.ts';
 import { valueText } from '#kit/blocks/value.ts';
+import { ruledTables } from '#kit/pdf/rich-text-blocks.ts';
 import { inThousands, sampleAction, sampleLine, samplePlan } from '../../../../test/harness/sample-plan.ts';
 import { planBlock } from './blocks.rules.ts';
 import { publicPlan } from './public.rules.ts';
@@ -69,4 +71,21 @@ test('the public plan quotes no finding', () => {
   const finding = { key: 'champions-funds', title: 'Brume a levé 12 M€', isAnswered: false };
   const shown = publicPlan({ ...samplePlan, actions: [sampleAction('Salon', { finding })] });
   assert.doesNotMatch(JSON.stringify(shown), /Brume/);
+});
+
+test('many contributions in kind are counted under the budget, and a wide budget keeps readable type', () => {
+  const years = Array.from({ length: 10 }, (_, rank) => 2027 + rank);
+  const actions = [sampleAction('Une action', { cost: inThousands(...years.map(() => 1200)) })];
+  const funding = years.map((year) =>
+    sampleLine(`Ville ${year}`, { kind: 'in_kind', amount: inThousands(10) }),
+  );
+  const block = planBlock('budget', { ...samplePlan, years, actions, funding }, 'fr');
+  assert.equal(plain(block.caveat), 'En nature, à part : 10 apports (100 k€).');
+  const tables = ruledTables(blockTable(block, 'fr'));
+  assert.ok(tables.every(({ fontSize }) => fontSize >= 8.5));
+  const heads = tables.flatMap(({ cells }) => cells.filter(({ x, y }) => x > 0 && y === 0));
+  assert.deepEqual(
+    heads.map(({ runs }) => runs[0].text),
+    [...years.map(String), 'Total'],
+  );
 });

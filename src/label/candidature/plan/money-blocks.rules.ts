@@ -10,6 +10,9 @@ import { type Balance, centsWithoutYear, planSums, totalOf } from './sums.rules.
 /** A bar with more parts cannot be read, so the smallest share one. */
 const partsMax = 7;
 
+/** In characters. Beyond it, contributions in kind are counted and not listed, since the caveat follows each part of a long block. */
+const inKindTextMax = 400;
+
 interface Funder {
   readonly label: string;
   readonly note: string;
@@ -40,17 +43,19 @@ function cashFunders({ funding }: Plan, lang: Lang): Funder[] {
 /** The contributions in kind, and whether an amount is unknown. */
 function moneyCaveat(plan: Plan, lang: Lang): string | undefined {
   const w = inLang(planBlockWords, lang);
-  const inKind = plan.funding
-    .filter((line) => line.kind === 'in_kind')
-    .map((line) => {
-      const value = totalOf([line.amount]);
-      const amount = value.amount === null ? w.withoutFigure : valueText(value, lang);
-      const details = [line.funder, amount, stateText(line, lang)].filter(Boolean).join(', ');
-      return `${line.wording.replace(/\.$/, '') || w.unnamed} (${details})`;
-    });
+  const lines = plan.funding.filter((line) => line.kind === 'in_kind');
+  const inKind = lines.map((line) => {
+    const value = totalOf([line.amount]);
+    const amount = value.amount === null ? w.withoutFigure : valueText(value, lang);
+    const details = [line.funder, amount, stateText(line, lang)].filter(Boolean).join(', ');
+    return `${line.wording.replace(/\.$/, '') || w.unnamed} (${details})`;
+  });
+  const { gap, inKind: total } = planSums(plan);
+  const listed = inKind.join(lang === 'fr' ? '\u00a0; ' : '; ');
+  const counted = `${w.contributions(lines.length)} (${valueText(total, lang)})`;
   const sentences = [
-    planSums(plan).gap.precision === 'exact' ? '' : w.unknownAmounts,
-    inKind.length > 0 ? w.inKind(inKind.join(lang === 'fr' ? '\u00a0; ' : '; ')) : '',
+    gap.precision === 'exact' ? '' : w.unknownAmounts,
+    inKind.length > 0 ? w.inKind(listed.length > inKindTextMax ? counted : listed) : '',
   ];
   return sentences.filter(Boolean).join(' ') || undefined;
 }
