@@ -202,7 +202,7 @@ story(
       `update evidence.piece set subject = 'council/deliberation/' || id where subject like 'label/%'`,
     );
     assert.deepEqual(
-      unzipSync(await office.download(`/instruction.zip?selection=lignes&ligne=${slug}`)),
+      { ...unzipSync(await office.download(`/instruction.zip?selection=lignes&ligne=${slug}`)) },
       Object.fromEntries(entries),
     );
     for (const reader of [lead, await world.enter('mandate/expert')])

@@ -12,7 +12,6 @@ export const planTeamData: DataDeclaration = {
       text: 'leader_title source posts place',
       erasedText: 'leader_name holders',
       merge: { building_slug: 'survivor' },
-      page: "(select '/candidatures/' || slug from label.candidature where id = candidature_id) || '/dossier/plan/equipe'",
       files: {
         key: 'candidature_id',
         hashes: [`jsonb_path_query(jsonb_build_array(holders, place), 'strict $.**.sha256') #>> '{}'`],
