@@ -192,6 +192,9 @@ const ofTheTeam: readonly string[] = [
   `insert into label.word_import select ID(word), c.id, 'applied', M || '.docx',
      jsonb_build_object('parts', '[]'::jsonb, 'notices', '[]'::jsonb, 'pictures', '[]'::jsonb, 'lostPictures', 0),
      '[]', '[]', AT, BY from FOREIGN`,
+  `insert into label.plan (candidature_id, ambition) select c.id, M from FOREIGN`,
+  `insert into label.plan_action (candidature_id, id, position, title, description, lead, cost, is_running_costs)
+   select c.id, ID(action), 1, M, M, M, jsonb_build_object('totalCents', 700, 'byYear', '{}'::jsonb), false from FOREIGN`,
   `insert into label.plan_import select ID(planimport), c.id, M || '.xlsx', '{}', false, AT from FOREIGN`,
   `insert into label.piece_blank select ID(blank), c.id, 'budget', M, AT, BY from FOREIGN`,
   `insert into evidence.piece select ID(piece), 'label/candidature/' || c.id, 'budget', M || '.pdf', 'application/pdf', 9, ${sha},

@@ -70,7 +70,7 @@ async function saidIn(response: Response): Promise<string> {
     .replace(/(totem_typed=)[\w-]+/, '$1');
   const bytes = Buffer.from(await response.arrayBuffer());
   const body = await textIn(bytes, response.headers.get('content-type'));
-  return `${response.status} ${headers}\n${body.replace(/(name="once" value=")[^"]*/g, '$1')}`;
+  return `${response.status} ${headers}\n${body.replace(/(name="once" value="|data-new-id=")[^"]*/g, '$1')}`;
 }
 
 /** Without the time at which the file was made, nor the numbers that a process gives to its charts. */

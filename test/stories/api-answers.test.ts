@@ -258,7 +258,7 @@ onEmpty(
     const check = await ApiCheck.open(world.parts);
     await readResources(check, null);
     const { token } = await apiAs(world, 'territory-lead');
-    assert.deepEqual(await readResources(check, token), ['/api/v1/calls']);
+    assert.deepEqual(await readResources(check, token), ['/api/v1/calls', '/api/v1/plans']);
     await readFiles(check);
     await reconcile(check, ['Acme', sparseSiren]);
     for (const address of [`${sitting}/ordre-du-jour.json`, '/donnees/registre/1/datapackage.json'])
