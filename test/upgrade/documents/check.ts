@@ -45,8 +45,8 @@ async function faultsAt(
   checksum: string,
   printed = '',
 ): Promise<string[]> {
-  const { ctx } = instance.world;
-  const wasStored = await isStored(ctx.files, checksum);
+  const { ctx, parts } = instance.world;
+  const wasStored = await isStored(parts.files, checksum);
   // An extract that was not published is not an issued document.
   if (!wasStored && address.endsWith('/extrait.pdf')) return [];
   const response = await responseAt(instance, address);
