@@ -16,7 +16,8 @@ export function dotsOf({ count, total }: Dots): { lit: number; all: number } {
 }
 
 export function dotsText(dots: Dots, lang: Lang): string {
-  const [count, total] = [formatNumber(dots.count, lang), formatNumber(dots.total, lang)];
+  const count = formatNumber(dots.count, lang);
+  const total = formatNumber(dots.total, lang);
   const text = lang === 'fr' ? `${count} sur ${total}` : `${count} out of ${total}`;
   if (dots.total <= dotsMax) return text;
   return lang === 'fr' ? `${text} (un point pour 1\u00a0%)` : `${text} (one dot for 1%)`;

@@ -79,7 +79,8 @@ async function answerLine(
 export async function recordPledge(tx: Tx, letter: LetterContent): Promise<void> {
   const reader = { db: readOnly(tx) };
   const { candidatureId, invitationId, signedAt: at } = letter;
-  const [id, draft] = [pledgeId(letter), pledgeOf(letter)];
+  const id = pledgeId(letter);
+  const draft = pledgeOf(letter);
   const [, previous] = await letterVersions(reader, invitationId);
   if (isDeepStrictEqual(draft, previous ? pledgeOf(previous) : null)) return;
   const reason = pledgeWords[letter.addedBy ? 'added' : 'corrected'][letter.lang];

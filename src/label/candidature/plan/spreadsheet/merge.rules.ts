@@ -217,9 +217,8 @@ function targetLine(line: FileLine, action: PlanAction): FileLine[] {
   if (text === '') return [];
   const [, from = '', to = '', rest = text] =
     /^(?:(\d[\d ]{0,12}) ?(?:→|->) ?)?(\d[\d ]{0,12}) (\p{L}.*)$/u.exec(text) ?? [];
-  const [startValue = null, value = null] = [from, to].map((number) =>
-    number ? numberIn(number, 'count') : null,
-  );
+  const startValue = from ? numberIn(from, 'count') : null;
+  const value = to ? numberIn(to, 'count') : null;
   const isRead = !Number.isNaN(startValue) && !Number.isNaN(value) && !/^20\d\d$/.test(to);
   const numbers = { ...(isRead && { startValue, value }), ...line.numbers };
   const cells = { action: { heading: '', text: action.title } };
