@@ -33,24 +33,32 @@ const rows = organisations.map((one) => ({
 }));
 await page.request.post(`${table}/cellules.json`, { form: { rows: JSON.stringify(rows) } });
 
-const shownRows = page.locator(':is(.ag-row, .list-rows tbody tr):visible');
 const counts = (count: number) =>
   page.locator('#list-count', { hasText: new RegExp(`^${count}\\s`) }).waitFor();
 const hasFocus = (selector: string) => page.locator(`:is(${selector}):focus`).waitFor();
 
+/** Runs in the page, in one step: a grid may replace the plain table between two. */
+function rowsInView() {
+  const rows = [...document.querySelectorAll('.ag-row, .list-rows tbody tr')];
+  const boxes = rows.map((row) => row.getBoundingClientRect()).filter((box) => box.height > 0);
+  const seen = boxes.filter(({ bottom }) =>
+    document.elementFromPoint(600, bottom - 2)?.closest('.ag-row, tbody tr'),
+  );
+  return {
+    top: Math.min(...boxes.map((box) => box.top)),
+    inView: new Set(seen.map((box) => box.top)).size,
+  };
+}
+
+/** The grid takes its height, then draws its rows, a few frames after it appears. */
 async function assertRowsComeFirst(what: string): Promise<void> {
-  await shownRows.first().waitFor();
-  const { top, inView } = await shownRows.evaluateAll((all) => {
-    const boxes = all.map((row) => row.getBoundingClientRect());
-    const seen = boxes.filter(({ bottom }) =>
-      document.elementFromPoint(600, bottom - 2)?.closest('.ag-row, tbody tr'),
-    );
-    return {
-      top: Math.min(...boxes.map((box) => box.top)),
-      inView: new Set(seen.map((box) => box.top)).size,
-    };
-  });
-  assert.ok(top <= 220 && inView >= 20, `${what}: first row at ${top} px, ${inView} rows in view`);
+  const deadline = Date.now() + 15_000;
+  for (;;) {
+    const { top, inView } = await page.evaluate(rowsInView);
+    if (top <= 220 && inView >= 20) return;
+    assert.ok(Date.now() < deadline, `${what}: first row at ${top} px, ${inView} rows in view`);
+    await page.waitForTimeout(100);
+  }
 }
 
 test('the rows come first, and ten clicks write to the start-ups of Lille or Roubaix that have not paid', async () => {
