@@ -33,7 +33,7 @@ import { answerWithDeposit } from '../candidatures/request-storage.actions.ts';
 import { takeStep } from '../candidatures/steps.actions.ts';
 import { missingFrom } from '../dossier/tasks.rules.ts';
 import { filingBasis, filingWords } from './messages.ts';
-import { filingDoor, readFiling } from './queries.ts';
+import { type Filing, filingDoor, readFiling, readHeldFiling } from './queries.ts';
 
 /** Keeps a version with its hash and moves the candidature on, inside an act that checked that it may be filed. Answers the hash. */
 export async function freezeDeposit(
@@ -126,6 +126,10 @@ export async function fileCandidature(
   // Waiting for a colleague's save must not make a deposit late.
   const received = ctx.now();
   const look = await input.look?.();
+  const earlier = await readFiling(
+    ctx,
+    present(await findCandidature(ctx, input.slug), 'an owned candidature exists'),
+  );
   return runAction<Filed, FilingRefusal>(ctx, {
     allowed: those(labelPermissions, 'candidature.file'),
     once: input.once,
@@ -139,7 +143,7 @@ export async function fileCandidature(
       await holdCandidature(tx, own.id);
       const held: Ctx = { ...ctx, db: readOnly(tx) };
       const candidature = present(await findCandidature(held, input.slug), 'an owned candidature exists');
-      const decided = await decide(held, candidature, input, received);
+      const decided = await decide(held, candidature, input, received, earlier);
       if (!decided.ok) return decided;
       const content = decided.value.content;
       const filed: Filed = {
@@ -183,10 +187,11 @@ async function decide(
   candidature: Candidature,
   input: FilingInput,
   received: Date,
+  earlier: Filing,
 ): Promise<Result<Decided, FilingRefusal>> {
   const door = await filingDoor(ctx, candidature, received);
   const step = transition(candidature.state, 'deposited', 'carrier');
-  const { draft, toFreeze } = await readFiling(ctx, candidature);
+  const { draft, toFreeze } = await readHeldFiling(ctx, candidature, earlier);
   const missing = missingFrom(candidature.call.content, draft);
   const refusals: FilingRefusal[] = [];
   if (door.kind !== 'open') refusals.push({ code: 'CALL_NOT_OPEN', door });

@@ -24,7 +24,7 @@ import type { InstructionTables } from '../../model/examination.tables.ts';
 import { isDeclared } from '../../model/governance.rules.ts';
 import { chosenLabel } from '../../model/label-request.rules.ts';
 import { filedQuestionnaire } from '../../model/questionnaire.rules.ts';
-import type { RichAnswer } from '../../model/rich-answer.rules.ts';
+import { type AnswerBlock, blocksOf, planPrefix, type RichAnswer } from '../../model/rich-answer.rules.ts';
 import { territoryNames } from '../candidatures/corrections.queries.ts';
 import { findDeposit, lastDeposit } from '../candidatures/deposits.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
@@ -89,8 +89,25 @@ export async function readFiling(ctx: Ctx, candidature: Candidature): Promise<Fi
   return { ...filing, toFreeze: { ...filing.toFreeze, overview: await readOverview(ctx, candidature) } };
 }
 
-/** The same without the first page, which takes long to count. */
-export async function readWrittenPart(ctx: Ctx, candidature: Candidature): Promise<Filing> {
+/**
+ * The same for a transaction that holds the candidature. Nothing is cached there, so counting the directory takes seconds. The counts of
+ * `earlier`, which was read just before the transaction, are kept unless the draft has changed since.
+ */
+export async function readHeldFiling(ctx: Ctx, candidature: Candidature, earlier: Filing): Promise<Filing> {
+  const counted = blocksOf(earlier).filter(({ id }) => !id.startsWith(planPrefix));
+  const filing = await readWrittenPart(ctx, candidature, counted);
+  const toFreeze = { ...filing.toFreeze, overview: earlier.toFreeze.overview };
+  return isDeepStrictEqual(toFreeze, earlier.toFreeze)
+    ? { ...filing, toFreeze }
+    : readFiling(ctx, candidature);
+}
+
+/** The same without the first page, which takes long to count. `knownBlocks` are not counted again. */
+export async function readWrittenPart(
+  ctx: Ctx,
+  candidature: Candidature,
+  knownBlocks: readonly AnswerBlock[] = [],
+): Promise<Filing> {
   const draft = await readDraft(ctx, candidature.id);
   const { chosen, counted } = await chosenFigures(ctx, candidature.id, draft);
   const territory = await findScope(ctx, 'territory', candidature.organisationId);
@@ -99,7 +116,7 @@ export async function readWrittenPart(ctx: Ctx, candidature: Candidature): Promi
   const letters = await lettersToPrint(ctx, candidature.id);
   const governance = (await findGovernance(ctx, candidature.id))?.content ?? null;
   const { slug, version, content } = candidature.call;
-  const answers = await withEmbeds(ctx, candidature, draft.answers);
+  const answers = await withEmbeds(ctx, candidature, draft.answers, [], knownBlocks);
   return {
     draft,
     answers,

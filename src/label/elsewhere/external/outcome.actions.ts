@@ -18,7 +18,7 @@ import {
 import { holdCandidature } from '../../candidature/candidatures/locks.queries.ts';
 import { type Candidature, findCandidature } from '../../candidature/candidatures/queries.ts';
 import { storeDeposit } from '../../candidature/filing/actions.ts';
-import { readFiling } from '../../candidature/filing/queries.ts';
+import { readFiling, readHeldFiling } from '../../candidature/filing/queries.ts';
 import { labelPermissions } from '../../core/permissions.ts';
 import { depositOf } from '../../model/deposit-content.rules.ts';
 import type { Look } from '../../model/rich-answer.rules.ts';
@@ -46,10 +46,10 @@ export const noDecision: Decision = {
 const allowed = hidden(labelPermissions, 'candidature.file');
 
 /** Records, corrects or removes the submission. The first record freezes the draft; a correction does so only if asked. */
-export function saveFiling(
+export async function saveFiling(
   ctx: Ctx,
   viewer: Viewer,
-  { id, slug }: Candidature,
+  candidature: Candidature,
   input: {
     readonly filing: Filing;
     readonly freezesAgain: boolean;
@@ -58,6 +58,8 @@ export function saveFiling(
   },
 ): Done {
   const { filing } = input;
+  const { id, slug } = candidature;
+  const earlier = await readFiling(ctx, candidature);
   return runAction<null, Refusal>(ctx, {
     allowed,
     once: `${input.sent.once}/${contentHash(input.sent)}`,
@@ -71,9 +73,10 @@ export function saveFiling(
       if (filing.filed_on === null) return store(tx, { ...before, ...filing, deposit: null });
       if (before.deposit !== null && !input.freezesAgain) return store(tx, { ...before, ...filing });
       const held: Ctx = { ...ctx, db: readOnly(tx) };
-      const { toFreeze } = await readFiling(
+      const { toFreeze } = await readHeldFiling(
         held,
         present(await findCandidature(held, slug), 'a held candidature exists'),
+        earlier,
       );
       const [at, deposit] = [ctx.now(), await nextDeposit(held, id)];
       // Nothing is attested here: the organiser has its own form.

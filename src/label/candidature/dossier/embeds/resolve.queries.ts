@@ -70,7 +70,7 @@ async function withPresentedCounts(ctx: Ctx, dossier: Dossier, block: AnswerBloc
   return { ...block, fr: texts('fr'), en: texts('en') };
 }
 
-/** Any write can change a block. A filing counts it again, since nothing is cached in a transaction. */
+/** Any write can change a block. */
 const cachedBlock = cached({
   key: (ctx: Ctx & InDirectory, id: string) =>
     JSON.stringify([ctx.territory.id, ctx.places, civilDay(ctx.now()), id]),
@@ -94,6 +94,7 @@ export async function withEmbeds<Text extends WrittenText>(
   dossier: Dossier,
   texts: readonly Text[],
   previewed: readonly AnswerImage[] = [],
+  knownBlocks: readonly AnswerBlock[] = [],
 ): Promise<(Text & { readonly rich?: RichAnswer })[]> {
   if (texts.every(({ syntax }) => syntax !== 2)) return [...texts];
   const assets = await readAssets(ctx, dossier.id);
@@ -106,7 +107,7 @@ export async function withEmbeds<Text extends WrittenText>(
   ];
   const blocks = new Map<string, AnswerBlock | null>();
   for (const id of new Set(texts.flatMap((text) => idsIn(text, 'block'))))
-    blocks.set(id, await findBlock(ctx, dossier, assets, id));
+    blocks.set(id, knownBlocks.find((one) => one.id === id) ?? (await findBlock(ctx, dossier, assets, id)));
   return texts.map((one) => {
     if (one.syntax !== 2) return one;
     const rich = {
