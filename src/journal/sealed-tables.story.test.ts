@@ -22,13 +22,14 @@ const unsealed: Readonly<Record<string, string>> = {
   'an erasure removes it, and its hash would confirm a guess afterwards': `people.person people.outbox_message people.mailing
     label.letter_signatory label.letter_offer label.site_visit_names people.unsubscription register.survey_invitation register.survey_answer
     register.introduction register.membership.organisation register.claim_message label.reading_recipient people.mail_refusal
-    label.local_team.leader_name label.local_team.holders label.local_team.former_portraits
+    label.plan_news.recipient_email label.local_team.leader_name label.local_team.holders label.local_team.former_portraits
     register.subscriber register.subscriber_statement`,
   'written without a journal entry, which would tell that a profile was claimed or that a challenge met an expert':
     'register.claim label.conflict label.declared_conflict label.assignment.ended_at label.assignment.ended_why',
   'made from sealed records without a journal entry, and an erasure discards it': 'people.issued_document',
   'a means of signing in, not a record': `people.session people.sign_in_link people.sign_in_link_use people.passkey
     people.passkey_challenge people.passkey_requirement people.oidc_identity label.letter_link site.set_up_link
+    label.plan_news.token_hash label.plan_news.expires_at
     events.link jury.link register.introduction_link register.need_link people.closed_link people.api_token people.api_request`,
   'a webhook’s address and progress; an erasure removes them, and attempts have no journal entry':
     'people.webhook_endpoint people.webhook_subscription people.webhook_record people.outbox_webhook',

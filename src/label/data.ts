@@ -30,6 +30,7 @@ import { siteVisitsData } from './examination/site-visits/data.ts';
 import { auditsData } from './held/audits/data.ts';
 import { auditMeasureData } from './held/audits/measure.data.ts';
 import { followUpData } from './held/follow-up/data.ts';
+import { projectData } from './held/project/data.ts';
 import { overviewData } from './overview/data.ts';
 
 export const labelData: readonly DataDeclaration[] = [
@@ -54,6 +55,7 @@ export const labelData: readonly DataDeclaration[] = [
   decisionsData,
   planTeamData,
   followUpData,
+  projectData,
   externalData,
   writingData,
   wordImportData,

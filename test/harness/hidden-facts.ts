@@ -195,6 +195,8 @@ const ofTheTeam: readonly string[] = [
   `insert into label.plan (candidature_id, ambition) select c.id, M from FOREIGN`,
   `insert into label.plan_action (candidature_id, id, position, title, description, lead, cost, is_running_costs)
    select c.id, ID(action), 1, M, M, M, jsonb_build_object('totalCents', 700, 'byYear', '{}'::jsonb), false from FOREIGN`,
+  `insert into label.plan_news (id, candidature_id, kind, subject_id, status, day, text, at)
+   select ID(plannews), c.id, 'action', ID(action), 'accepted', '2026-11-01', M, AT from FOREIGN`,
   `insert into label.plan_import select ID(planimport), c.id, M || '.xlsx', '{}', false, AT from FOREIGN`,
   `insert into label.piece_blank select ID(blank), c.id, 'budget', M, AT, BY from FOREIGN`,
   `insert into evidence.piece select ID(piece), 'label/candidature/' || c.id, 'budget', M || '.pdf', 'application/pdf', 9, ${sha},

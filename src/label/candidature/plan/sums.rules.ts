@@ -36,7 +36,7 @@ export function centsWithoutYear({ totalCents, byYear }: PlanAmount): number | n
   return totalCents === null ? null : totalCents - sum(Object.values(byYear));
 }
 
-function centsValue(cents: number, isWhole: boolean): Value {
+export function centsValue(cents: number, isWhole: boolean): Value {
   if (isWhole) return exactValue(cents, 'cents');
   return cents === 0 ? exactValue(null, 'cents') : { precision: 'atLeast', amount: cents, unit: 'cents' };
 }
