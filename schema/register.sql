@@ -1213,6 +1213,7 @@ CREATE TABLE register.kept_finding (
   "position" integer NOT NULL,
   last_read jsonb NOT NULL,
   rewording jsonb,
+  is_published boolean NOT NULL DEFAULT false,
   PRIMARY KEY (id),
   CONSTRAINT kept_finding_once UNIQUE (territory_id, key),
   FOREIGN KEY (territory_id) REFERENCES people.organisation(id)

@@ -392,8 +392,10 @@ export {
 } from './observatory/dashboards/year.queries.ts';
 export { findingsPath, publicFindingPath } from './observatory/findings/kept.rules.ts';
 export {
+  type Audience,
   type Finding,
   inBoth,
+  isWeakness,
   type ShownFinding,
   sentenceOf,
 } from './observatory/findings/model/finding.rules.ts';

@@ -124,6 +124,7 @@ export const withdrawals: readonly Obligation[] = [
       and not exists (select from register.import where id = one.import_id and state = 'undone')` }),
   // A key can tell what a private list says, so the record has its hash.
   byState({ name: 'register.kept_finding', label: said('Constat', 'Finding'), table: 'register.kept_finding', named: "last_read ->> 'fr'", id: 'md5(territory_id || key)::uuid' }),
+  byState({ name: 'register.kept_finding/published', label: said('Point faible publié', 'Published weakness'), table: 'register.kept_finding', named: "last_read ->> 'fr'", id: 'md5(territory_id || key)::uuid', shown: 'is_published', set: 'is_published = false' }),
   byState({ name: 'register.own_column', label: said('Colonne', 'Column'), table: 'register.own_column', named: 'name_fr', shown: 'public and removed_at is null', set: 'public = false' }),
   byState({ name: 'register.membership_display', label: said('Liste des adhérents', 'List of members'), table: 'register.membership_display', id: 'territory_id' }),
   byState({ name: 'events/not_deleted', label: said('Événement supprimé', 'Deleted event'), table: 'events.event', named: 'title', shown: "state <> 'draft'", set: "state = 'draft'" }),

@@ -4,12 +4,14 @@ import { valueText } from '#kit/blocks/value.ts';
 import { may } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Card } from '#kit/ui/record/card.tsx';
+import { type Finding, sentenceOf } from '#register/public.ts';
 import { supportPermissions } from '../../core/permissions.ts';
 import type { Plan } from '../../model/plan.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { lineRequestPath } from '../letters/paths.rules.ts';
 import { type PlanRemark, planRemarks } from './check.rules.ts';
+import { planFindings } from './findings.queries.ts';
 import { remarkWords } from './page.messages.ts';
 import { planForms, planPath } from './paths.rules.ts';
 import { readPlan } from './queries.ts';
@@ -33,6 +35,12 @@ function Remark({ visit, slug, remark }: Props & { readonly remark: PlanRemark }
       </li>
     );
   }
+  if ('weakness' in remark)
+    return (
+      <li>
+        {w.noAnswer} {sentenceOf(remark.weakness, visit.lang)}. {link(`${planPath(slug)}#actions`, w.answer)}
+      </li>
+    );
   if (!('records' in remark)) {
     const isEmpty = remark.kind === 'noAction';
     return (
@@ -61,9 +69,14 @@ function Remark({ visit, slug, remark }: Props & { readonly remark: PlanRemark }
   );
 }
 
-export function PlanRemarks({ visit, slug, plan }: Props & { readonly plan: Plan }): VNode {
+interface PlanProps extends Props {
+  readonly plan: Plan;
+  readonly findings: readonly Finding[];
+}
+
+export function PlanRemarks({ visit, slug, plan, findings }: PlanProps): VNode {
   const w = inLang(remarkWords, visit.lang);
-  const remarks = planRemarks(plan);
+  const remarks = planRemarks(plan, findings);
   return (
     <Card id="plan-remarks" title={w.title}>
       {remarks.length === 0 ? (
@@ -84,5 +97,6 @@ export async function planCheck(visit: Visit, candidature: Candidature): Promise
   const { id, slug, organisationId, state } = candidature;
   if (!mayStillChange(state) || !may(visit.viewer, supportPermissions, 'commitment.manage', organisationId))
     return null;
-  return <PlanRemarks visit={visit} slug={slug} plan={await readPlan(visit.ctx, id)} />;
+  const [plan, findings] = [await readPlan(visit.ctx, id), await planFindings(visit.ctx, id)];
+  return <PlanRemarks visit={visit} slug={slug} plan={plan} findings={findings} />;
 }

@@ -1,5 +1,6 @@
 // What a jury would notice in a plan. None of it blocks a filing.
 import type { Value } from '#kit/blocks/value.ts';
+import { type Finding, isWeakness } from '#register/public.ts';
 import { type FundingLine, isSecured, type Plan } from '../../model/plan.rules.ts';
 import { centsWithoutYear, planSums } from './sums.rules.ts';
 
@@ -13,6 +14,7 @@ interface Named {
 
 export type PlanRemark =
   | { readonly kind: 'noAction' | 'noAmbition' }
+  | { readonly kind: 'noAnswer'; readonly weakness: Finding }
   /** `year` is null for the whole plan, when no year can be balanced. */
   | { readonly kind: 'gap' | 'surplus'; readonly year: number | null; readonly amount: Value }
   | { readonly kind: RecordsRemark; readonly records: readonly Named[] };
@@ -40,7 +42,7 @@ function awaitsVote({ funderKind, state }: FundingLine): boolean {
   return funderKind === 'council' && (state === 'planned' || state === 'asked');
 }
 
-export function planRemarks(plan: Plan): PlanRemark[] {
+export function planRemarks(plan: Plan, kept: readonly Finding[] = []): PlanRemark[] {
   if (plan.actions.length === 0) return [{ kind: 'noAction' }];
   const targeted = new Set(plan.targets.map(({ actionId }) => actionId));
   const actions = plan.actions.map((action) => ({ ...action, name: action.title, amount: action.cost }));
@@ -74,6 +76,9 @@ export function planRemarks(plan: Plan): PlanRemark[] {
       'noFunderKind',
       cash.filter(({ funderKind }) => funderKind === null),
     ),
+    ...kept
+      .filter((one) => isWeakness(one) && !plan.actions.some(({ finding }) => finding?.key === one.key))
+      .map((weakness) => ({ kind: 'noAnswer', weakness }) as const),
     ...(plan.ambition === '' ? [{ kind: 'noAmbition' } as const] : []),
   ];
 }

@@ -21,7 +21,10 @@ export interface RecordForm {
   texts(lang: Lang): FormValues;
 }
 
-export type FindingChoice = Pick<NonNullable<PlanAction['finding']>, 'key' | 'title'>;
+export type FindingChoice = Pick<NonNullable<PlanAction['finding']>, 'key' | 'title'> & {
+  /** An action that names a weakness answers it. */
+  readonly isWeak?: boolean;
+};
 
 function recordForm<Values>(
   field: FormField<Values>,
@@ -130,7 +133,7 @@ export function actionForm(
 ): RecordForm {
   const { priorities } = draft.head;
   const isGone = action.finding && !kept.some(({ key }) => key === action.finding?.key);
-  const findings = action.finding && isGone ? [...kept, action.finding] : kept;
+  const findings: readonly FindingChoice[] = action.finding && isGone ? [...kept, action.finding] : kept;
   const field = ask.group({
     title: ask.text(w.title, { max: planTextMax.title }),
     description: ask.long(w.description, { max: planTextMax.description, lines: 4 }).or(''),
@@ -160,7 +163,7 @@ export function actionForm(
     aim: target,
   };
   return recordForm(field, saved, ({ basis, isAnswered, aim, ...values }) => {
-    const finding = basis && { key: basis.key, title: basis.title, isAnswered };
+    const finding = basis && { key: basis.key, title: basis.title, isAnswered: basis.isWeak || isAnswered };
     const hasAim = aim.wording !== '' || aim.value !== null || aim.startValue !== null;
     return [
       { kind: 'action', action: { ...values, id: action.id, finding } },

@@ -110,7 +110,7 @@ export function PlanOverview({ view, state, actionPages, linePages, side }: Prop
           {linePages}
         </Card>
         <div class="plan">
-          {state && <PlanRemarks visit={visit} slug={slug} plan={plan} />}
+          {state && <PlanRemarks visit={visit} slug={slug} plan={plan} findings={view.findings} />}
           <Team view={view} />
           {side}
         </div>

@@ -137,6 +137,11 @@ export const remarkWords = {
   noYear: { fr: 'À répartir par année :', en: 'To be divided by year:' },
   noLetter: { fr: 'Sans lettre :', en: 'No letter:' },
   noVote: { fr: 'Sans vote prévu :', en: 'No vote planned:' },
+  noAnswer: {
+    fr: 'Point faible auquel aucune action ne répond\u00a0:',
+    en: 'A weakness that no action answers:',
+  },
+  answer: { fr: 'Ouvrir une action et y choisir ce constat', en: 'Open an action and choose this finding' },
   noLead: { fr: 'Sans pilote :', en: 'No lead:' },
   noTarget: { fr: 'Sans cible :', en: 'No target:' },
   noFunderKind: { fr: 'Public ou privé, à préciser :', en: 'Not marked as public or private:' },
@@ -188,8 +193,8 @@ export const recordWords = {
   due: { fr: 'Échéance', en: 'Due date' },
   finding: { fr: 'Constat sur le territoire', en: 'Finding about the territory' },
   isAnswered: {
-    fr: 'L’action répond à ce constat, au lieu de s’appuyer dessus',
-    en: 'The action answers this finding, instead of building on it',
+    fr: 'L’action répond à ce constat, au lieu de s’appuyer dessus (toujours le cas pour un point faible)',
+    en: 'The action answers this finding, instead of building on it (always so for a weakness)',
   },
   actionId: { fr: 'Action concernée', en: 'Related action' },
   wholePlan: { fr: 'Tout le plan', en: 'The whole plan' },

@@ -32,6 +32,7 @@ import {
 import { type CellFault, cellChanges, cellHash, seenCells, type TypedCell } from './cells.rules.ts';
 import { proposedYears } from './draft.rules.ts';
 import { planFaultWords } from './faults.messages.ts';
+import { planFindings } from './findings.queries.ts';
 import { PlanOverview } from './overview.component.tsx';
 import { cellFaultWords, planWords } from './page.messages.ts';
 import { planForms, planPath } from './paths.rules.ts';
@@ -169,6 +170,7 @@ async function draw(visit: Visit, { candidature, seen }: Edited): Promise<Respon
     slug,
     plan,
     sums: planSums(plan),
+    findings: isOpen ? await planFindings(visit.ctx, candidature.id) : [],
     actions: withRows(plan.actions, actions, asked),
     lines: withRows(plan.funding, lines, asked),
   };

@@ -12,14 +12,13 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import { Card, CardRows } from '#kit/ui/record/card.tsx';
-import { keptFindings, sentenceOf } from '#register/public.ts';
+import { isWeakness, sentenceOf } from '#register/public.ts';
 import { dossierWords } from '../../core/dossier.messages.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import { ownDossier } from '../candidatures/access.page.ts';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { commitmentsPath } from '../commitments/forms.page.ts';
-import { directoryReader } from '../dossier/figures/counts.queries.ts';
 import { changePlan } from './actions.ts';
 import { targetText } from './blocks.rules.ts';
 import {
@@ -41,6 +40,7 @@ import {
   type RecordForm,
   targetForm,
 } from './fields.component.ts';
+import { planFindings } from './findings.queries.ts';
 import { planWords, recordKindNames, recordWords } from './page.messages.ts';
 import { planForms, planPath } from './paths.rules.ts';
 import { readPlanDraft } from './queries.ts';
@@ -81,9 +81,11 @@ async function locate(visit: Visit): Promise<Located> {
 }
 
 async function findingChoices({ ctx }: Visit, candidatureId: string): Promise<FindingChoice[]> {
-  const reader = await directoryReader({ ...ctx, seesTeamOnly: false }, candidatureId);
-  const findings = reader ? await keptFindings(reader) : [];
-  return findings.map((finding) => ({ key: finding.key, title: sentenceOf(finding, 'fr') }));
+  return (await planFindings(ctx, candidatureId)).map((finding) => ({
+    key: finding.key,
+    title: sentenceOf(finding, 'fr'),
+    isWeak: isWeakness(finding),
+  }));
 }
 
 /** A removed record has its form too, so that what was typed in it meanwhile comes back. */

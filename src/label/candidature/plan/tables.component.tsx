@@ -7,6 +7,7 @@ import { type Value, valueText } from '#kit/blocks/value.ts';
 import { formatShortDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Icon } from '#kit/ui/icons/icon.tsx';
+import type { Finding } from '#register/public.ts';
 import {
   type FundingLine,
   isSecured,
@@ -32,6 +33,7 @@ export interface PlanView {
   readonly slug: string;
   readonly plan: Plan;
   readonly sums: PlanSums;
+  readonly findings: readonly Finding[];
   /** Those of this page of each table. */
   readonly actions: readonly PlanAction[];
   readonly lines: readonly FundingLine[];

@@ -2,7 +2,14 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { everyEpci, type Finding, findingPrefix, keptFindings, territoriesNamed } from '#register/public.ts';
+import {
+  everyEpci,
+  type Finding,
+  findingPrefix,
+  isWeakness,
+  keptFindings,
+  territoriesNamed,
+} from '#register/public.ts';
 import { labelRequestWords } from '../../core/label-request.messages.ts';
 import type { Plan, PlanAction } from '../../model/plan.rules.ts';
 import { planPrefix } from '../../model/rich-answer.rules.ts';
@@ -83,7 +90,8 @@ async function territoryProposals(
   const answersTo = ({ key }: Finding): PlanAction[] =>
     plan.actions.filter(({ finding }) => finding?.isAnswered && finding.key === key);
   const weaknesses = kept.filter((one) => answersTo(one).length > 0);
-  const strong = kept.filter((one) => !weaknesses.includes(one));
+  const others = kept.filter((one) => !weaknesses.includes(one));
+  const strong = others.filter((one) => !isWeakness(one));
   const share = strong.find((one) => one.key === 'champions-funds');
   const champions = directory ? await championsProposal(directory, share, lang) : [];
   const strengths = [
@@ -100,6 +108,7 @@ async function territoryProposals(
       isOptional: at >= strengthMinutes.length,
     })),
     ...weaknesses.map((one, at) => ({ ...findingProposal(one, answersTo(one), lang), isOptional: at > 0 })),
+    ...others.filter(isWeakness).map((one) => ({ ...findingProposal(one, [], lang), isOptional: true })),
   ];
 }
 
@@ -132,7 +141,7 @@ export async function readProposals(
 ): Promise<Proposal[]> {
   const { candidature, draft, supporters } = facts;
   const directory = await directoryReader({ ...ctx, seesTeamOnly: false }, candidature.id);
-  const kept = directory ? await keptFindings(directory) : [];
+  const kept = directory ? await keptFindings(directory, 'dossier') : [];
   // An action keeps the words that its finding had, which may no longer be true or public.
   const actions = facts.plan.actions.map((action) => ({ ...action, finding: null }));
   const plan = note ? councilPlan({ ...facts.plan, actions }, note) : { ...facts.plan, actions };

@@ -32,6 +32,7 @@ import {
   usualSince,
 } from '#register/observatory/dashboards/observatory/rules.ts';
 import { figureTotals } from '#register/observatory/dashboards/totals.queries.ts';
+import type { Audience } from '#register/observatory/findings/model/finding.rules.ts';
 import { headlineFigures, type LargeFigure } from '../profile/headline-figures.component.tsx';
 import { type ClaimedValue, foundedClaim, latestYearClaim, leaderClaim } from './claims.rules.ts';
 import { findingChoices, keptFindingBlock } from './finding.component.ts';
@@ -50,7 +51,7 @@ const sourcesMax = 4;
 const townsMax = 8;
 const href = (path: string): string => path;
 
-/** The blocks that this territory's directory can fill. */
+/** The blocks that this territory's directory can give a dossier. */
 export async function directoryBlockChoices(reader: Ctx, lang: Lang): Promise<BlockChoice[]> {
   const ctx = publicReader(reader);
   const charts = (await localRows(ctx)).length === 0 ? [] : (await readCharts(ctx))[lang];
@@ -67,9 +68,13 @@ export async function directoryBlockChoices(reader: Ctx, lang: Lang): Promise<Bl
 }
 
 /** Null for an unknown id, and where the directory has nothing to show. */
-export async function directoryBlock(reader: Ctx, id: string): Promise<DirectoryBlock | null> {
+export async function directoryBlock(
+  reader: Ctx,
+  id: string,
+  audience?: Audience,
+): Promise<DirectoryBlock | null> {
   const ctx = publicReader(reader);
-  if (id.startsWith(findingPrefix)) return keptFindingBlock(ctx, id);
+  if (id.startsWith(findingPrefix)) return keptFindingBlock(ctx, id, audience);
   const measured = await measureTerritory(ctx, civilDay(ctx.now()));
   if (id === 'figures') return figuresBlock(ctx, measured);
   if (id === 'map') return mapBlock(ctx, measured);

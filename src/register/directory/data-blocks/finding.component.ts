@@ -4,8 +4,12 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { bareSvg } from '#kit/http/svg-file.tsx';
 import { publicReader } from '#register/actors/core/visibility.queries.ts';
-import { findingWords, withdrawalText } from '#register/observatory/findings/messages.ts';
-import { type Finding, sentenceOf } from '#register/observatory/findings/model/finding.rules.ts';
+import { findingLabel, findingWords, withdrawalText } from '#register/observatory/findings/messages.ts';
+import {
+  type Audience,
+  type Finding,
+  sentenceOf,
+} from '#register/observatory/findings/model/finding.rules.ts';
 import {
   captionText,
   datedSource,
@@ -25,9 +29,9 @@ import {
 
 /** They have no caption, which would stay in the text with its figures once these have changed. */
 export async function findingChoices(ctx: Ctx, lang: Lang): Promise<BlockChoice[]> {
-  return (await keptFindings(ctx)).map((finding) => ({
+  return (await keptFindings(ctx, 'dossier')).map((finding) => ({
     id: findingPrefix + finding.key,
-    label: findingWords.choice[lang](sentenceOf(finding, lang)),
+    label: findingLabel(finding, lang),
     caption: '',
   }));
 }
@@ -56,7 +60,6 @@ export function findingChart(finding: Finding, today: string): DirectoryBlock {
   };
 }
 
-/** Null unless it is kept and still holds. */
 /** Why this finding's block is empty. `name` is its last sentence, which may hold a figure that is now hidden. */
 export async function whyNoFinding(
   reader: Ctx,
@@ -72,8 +75,13 @@ export async function whyNoFinding(
   return { name: proposal ? sentenceOf(proposal, lang) : '', cause: findingWords.notKept[lang] };
 }
 
-export async function keptFindingBlock(ctx: Ctx, id: string): Promise<DirectoryBlock | null> {
-  const finding = await keptFinding(ctx, id.slice(findingPrefix.length));
+/** Null unless it is kept and still holds. */
+export async function keptFindingBlock(
+  ctx: Ctx,
+  id: string,
+  audience?: Audience,
+): Promise<DirectoryBlock | null> {
+  const finding = await keptFinding(ctx, id.slice(findingPrefix.length), audience);
   if (!finding) return null;
   const svgIn = (lang: Lang): string =>
     bareSvg({ lang, title: sentenceOf(finding, lang), ...findingSketch(finding, lang) });

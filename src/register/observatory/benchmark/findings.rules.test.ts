@@ -71,6 +71,26 @@ test('a rank names its group and who is ahead, and needs five companies in the f
   assert.equal(findings([...others, ...ahead, ...companies(grenoble, 5)]).size, 0);
 });
 
+test('a weakness is a rank per inhabitant in the last third, ties included, and needs five companies', () => {
+  const towns = [paris, lyon, toulouse, nantes, ...'13055 33063 59350 35238 67482 76540 06088'.split(' ')];
+  const ahead = (count: number) => towns.slice(0, count).flatMap((code) => companies(code, 200));
+  const found = findings([...ahead(11), ...companies(grenoble, 5)]);
+  assert.deepEqual([...found.keys()], ['weak-density-1']);
+  assert.match(sentenceOf(found.get('weak-density-1'), 'en'), /^Ranked only 12th of 16 /);
+  assert.equal(findings([...ahead(10), ...companies(grenoble, 5)]).size, 0);
+  assert.equal(findings([...ahead(11), ...companies(grenoble, 4)]).size, 0);
+});
+
+test('a sector is weak where chance does not explain its gap', () => {
+  const others = [...companies(paris, 200, 'robotics'), ...companies(paris, 200)];
+  const weak = (robots: number) => {
+    const here = [...companies(grenoble, robots, 'robotics'), ...companies(grenoble, 40 - robots)];
+    return [...findings([...others, ...here]).values()].find(({ key }) => key.startsWith('weak-sector-'));
+  };
+  assert.match(sentenceOf(weak(4), 'en'), /only 10\s?% of the \S+ listed here, against 46\s?%/);
+  assert.equal(weak(12), undefined);
+});
+
 test('a sum says what one company weighs, and draws no place of one or two companies', () => {
   const funds = findings([
     ...companies(grenoble, 5, 'health', 1e6),

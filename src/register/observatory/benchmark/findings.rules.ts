@@ -1,4 +1,4 @@
-// The findings that a national list supports: ranks, specialities, and growth between two of its versions.
+// The findings that a national list supports: ranks, specialities, weaknesses, and growth between two of its versions.
 import type { Said } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { exactValue } from '#kit/blocks/value.ts';
@@ -8,7 +8,7 @@ import { type Area, type Comparison, ownTally } from './comparison.rules.ts';
 import { tallyOf } from './counts.rules.ts';
 import {
   barsOf,
-  closeBehind,
+  closeTo,
   labelOf,
   type Measure,
   measuresOf,
@@ -28,7 +28,7 @@ import {
   sumCaveat,
   sumDefinition,
 } from './notes.rules.ts';
-import { specialitiesOf, type TagShare } from './specialities.rules.ts';
+import { rareTags, specialitiesOf, type TagShare } from './specialities.rules.ts';
 import { tagName } from './tags.rules.ts';
 import { benchmarkWords, numberText, rankText, subjects } from './words.rules.ts';
 
@@ -52,21 +52,25 @@ function leaders(own: Area, others: readonly Area[], of: (area: Area) => number,
 }
 
 /** The caption names the list, so that the sentence fits a slide's title. */
-function rankSentence(comparison: Comparison, measure: Measure, tied: number): Said {
+function rankSentence(comparison: Comparison, measure: Measure, tied: number, isWeak: boolean): Said {
   const { isComposite, level, floor, list } = comparison;
   const isLarge = level === 'epci' && floor === 400_000 && !list.counts.invented;
   const group = isLarge
     ? { fr: 'grandes intercommunalités', en: 'large urban areas' }
     : groupName(comparison);
   const place = { fr: `{rank} rang${tied > 0 ? ' ex æquo' : ''}`, en: `${tied > 0 ? 'joint ' : ''}{rank}` };
+  const only = isWeak ? { fr: 'seulement ', en: 'only ' } : { fr: '', en: '' };
   const among = isComposite
     ? {
-        fr: `Pris d’un bloc, au ${place.fr} face à {others}`,
-        en: `Taken as one, ${place.en} against {others}`,
+        fr: `Pris d’un bloc, ${only.fr}au ${place.fr} face à {others}`,
+        en: `Taken as one, ${only.en}${place.en} against {others}`,
       }
-    : { fr: `Au ${place.fr} des {group}`, en: `Ranked ${place.en} of {group}` };
+    : {
+        fr: `${isWeak ? 'Seulement au' : 'Au'} ${place.fr} des {group}`,
+        en: `Ranked ${only.en}${place.en} of {group}`,
+      };
   const without =
-    rankWithoutLargest(comparison, measure) === null
+    isWeak || rankWithoutLargest(comparison, measure) === null
       ? { fr: '', en: '' }
       : {
           fr: ', mais au {without} sans sa première entreprise',
@@ -78,8 +82,8 @@ function rankSentence(comparison: Comparison, measure: Measure, tied: number): S
   };
 }
 
-function closeCaveat(comparison: Comparison, measure: Measure): Said | false {
-  const close = closeBehind(comparison, measure);
+function closeCaveat(comparison: Comparison, measure: Measure, isWeak: boolean): Said | false {
+  const close = closeTo(comparison, measure, isWeak ? 'ahead' : 'behind');
   const names = inBoth((lang) =>
     close
       .slice(0, 3)
@@ -95,8 +99,20 @@ function closeCaveat(comparison: Comparison, measure: Measure): Said | false {
 }
 
 /** What would make a true rank misleading if it went unsaid. */
-function rankCaveat({ own, group, country }: Comparison, measure: Measure, rank: number): Said | false {
+function rankCaveat(
+  { own, group, country }: Comparison,
+  measure: Measure,
+  rank: number,
+  isWeak: boolean,
+): Said | false {
   const average = measureText(measure, country);
+  if (isWeak)
+    return (
+      measure.of(own) > measure.of(country) && {
+        fr: `C’est plus que la moyenne nationale de la liste (${average.fr}).`,
+        en: `This is above the list’s national average (${average.en}).`,
+      }
+    );
   const bySize = standingOf(own, group, ({ population }) => population).rank;
   if (measure.isPerInhabitant)
     return (
@@ -130,18 +146,20 @@ function rankFinding(comparison: Comparison, measure: Measure): Finding[] {
   const { rank, ahead, tied } = standingOf(own, group, measure.of);
   const size = group.length + 1;
   const companies = measure.period ? (own.tally.raised[measure.period]?.companies ?? 0) : own.tally.companies;
-  if (size < groupMin || companies < companiesMin || 3 * (rank + tied) > size) return [];
+  // The smallest places of a group are last in any total, which says nothing of them.
+  const isWeak = measure.isPerInhabitant && 3 * (size + 1 - rank) <= size;
+  if (size < groupMin || companies < companiesMin || (3 * (rank + tied) > size && !isWeak)) return [];
   const drawn = leaders(own, group, measure.of, barsMax);
   const count = numberText(isComposite ? group.length : size);
   const names = groupName(comparison);
-  const reserve = rankCaveat(comparison, measure, rank);
+  const reserve = rankCaveat(comparison, measure, rank, isWeak);
   const isCut = rank > barsMax;
   const without = rankWithoutLargest(comparison, measure);
   return [
     {
-      key: `rank-${measure.key}-${list.key}`,
-      kind: 'rank',
-      sentence: rankSentence(comparison, measure, tied),
+      key: `${isWeak ? 'weak' : 'rank'}-${measure.key}-${list.key}`,
+      kind: isWeak ? 'weakness' : 'rank',
+      sentence: rankSentence(comparison, measure, tied, isWeak),
       values: {
         rank: rankText(rank),
         [isComposite ? 'others' : 'group']: count,
@@ -158,7 +176,7 @@ function rankFinding(comparison: Comparison, measure: Measure): Finding[] {
       picture: { kind: 'bars', items: rankedBars(comparison, drawn, measure) },
       caveat: joined(
         perimeterCaveat(comparison),
-        closeCaveat(comparison, measure),
+        closeCaveat(comparison, measure, isWeak),
         sumCaveat(comparison, drawn, measure),
         reserve,
       ),
@@ -183,26 +201,29 @@ function shareBars(comparison: Comparison, { at }: TagShare): Pick<Finding, 'pic
 }
 
 /** One place may fill most of a list. Says the share elsewhere, if the territory then stands out much less. */
-function elsewhereCaveat(comparison: Comparison, { at, total }: TagShare): Said | false {
+function elsewhereCaveat(comparison: Comparison, { at, total, ratio }: TagShare): Said | false {
   const { others, country } = comparison;
   const large = others.find(({ tally }) => 3 * tally.companies > country.tally.companies);
   if (!large) return false;
   const share = (total - (large.tally.tags[at] ?? 0)) / (country.tally.companies - large.tally.companies);
   const name = labelOf(large, comparison);
-  const text = shareText(share);
+  const [text, whole] = [shareText(share), total / country.tally.companies];
   return (
-    share > (1.25 * total) / country.tally.companies && {
+    (ratio < 1 ? 1.25 * share < whole : share > 1.25 * whole) && {
       fr: `Hors ${name.fr}, la part en France est de ${text.fr}.`,
       en: `Without ${name.en}, the share in France is ${text.en}.`,
     }
   );
 }
 
-function specialityFinding(comparison: Comparison, speciality: TagShare, position: number): Finding {
+/** Of a tag that is frequent here, or rare. */
+function tagFinding(comparison: Comparison, speciality: TagShare, position: number): Finding {
   const { own, country, list } = comparison;
   const { tag, at, count, total, ratio } = speciality;
   const { many } = subjects[list.counts.subject];
-  const isConcentrated = total <= 100 && 10 * count >= total;
+  const isWeak = ratio < 1;
+  const only = isWeak && count > 0 ? { fr: 'seulement ', en: 'only ' } : { fr: '', en: '' };
+  const isConcentrated = !isWeak && total <= 100 && 10 * count >= total;
   const name = tagName(tag);
   const group = groupName(comparison);
   const left = list.counts.unplaced.tags[at] ?? 0;
@@ -213,7 +234,7 @@ function specialityFinding(comparison: Comparison, speciality: TagShare, positio
     total: numberText(total),
     share: shareText(count / own.tally.companies),
     national: shareText(total / country.tally.companies),
-    ratio: inBoth((lang) => formatNumber(Math.floor(10 * ratio) / 10, lang, 1)),
+    ratio: inBoth((lang) => formatNumber((isWeak ? Math.round : Math.floor)(10 * ratio) / 10, lang, 1)),
     list: listName(comparison),
   };
   const bars = {
@@ -221,16 +242,16 @@ function specialityFinding(comparison: Comparison, speciality: TagShare, positio
     en: ` The chart shows the leading ${group.en} that have at least ${comparedMin} companies in the list.`,
   };
   return {
-    key: `speciality-${tag.key.replace(/[^a-z0-9]/g, '').slice(0, 36) || at}-${list.key}`,
-    kind: 'speciality',
+    key: `${isWeak ? 'weak-sector' : 'speciality'}-${tag.key.replace(/[^a-z0-9]/g, '').slice(0, 36) || at}-${list.key}`,
+    kind: isWeak ? 'weakness' : 'speciality',
     sentence: isConcentrated
       ? {
           fr: `{sector}\u00a0: {count} des {total} ${many.fr} recensées en France sont ici`,
           en: `{sector}: {count} of the {total} ${many.en} listed in France are here`,
         }
       : {
-          fr: `{sector}\u00a0: {share} des ${many.fr} recensées ici, contre {national} en France`,
-          en: `{sector}: {share} of the ${many.en} listed here, against {national} in France`,
+          fr: `{sector}\u00a0: ${only.fr}{share} des ${many.fr} recensées ici, contre {national} en France`,
+          en: `{sector}: ${only.en}{share} of the ${many.en} listed here, against {national} in France`,
         },
     values,
     claim: `${Math.floor((10 * count) / own.tally.companies)} ${Math.floor((10 * count) / total)} ${Math.floor(ratio)}`,
@@ -312,8 +333,8 @@ export function findingsOf(comparison: Comparison): Finding[] {
   const { list, own, country } = comparison;
   return [
     ...measuresOf(comparison).flatMap((measure) => rankFinding(comparison, measure)),
-    ...specialitiesOf(list.counts.tags, own.tally, country.tally).map((one, at) =>
-      specialityFinding(comparison, one, at),
+    ...[specialitiesOf, rareTags].flatMap((rule) =>
+      rule(list.counts.tags, own.tally, country.tally).map((one, at) => tagFinding(comparison, one, at)),
     ),
     ...growthFinding(comparison),
   ];

@@ -116,13 +116,12 @@ export function rankWithoutLargest({ own, group }: Comparison, measure: Measure)
   return rank > rankAt(1) ? rank : null;
 }
 
-/** The places just behind the territory: by one of its companies or a twentieth of them, or by a tenth of a sum. */
-export function closeBehind({ own, group }: Comparison, measure: Measure): Area[] {
+/** The places just behind the territory, or just ahead: by one of its companies or a twentieth of them, or by a tenth of a sum. */
+export function closeTo({ own, group }: Comparison, measure: Measure, side: 'behind' | 'ahead'): Area[] {
   const value = measure.of(own);
-  const least = value * (measure.period ? 0.9 : Math.min(0.95, 1 - 1.001 / own.tally.companies));
-  return group.filter(
-    (one) => measure.of(one) < value && measure.of(one) >= least && !isTooFew(one, measure),
-  );
+  const most = value * (measure.period ? 0.1 : Math.max(0.05, 1.001 / own.tally.companies));
+  const gap = (one: Area): number => (side === 'behind' ? 1 : -1) * (value - measure.of(one));
+  return group.filter((one) => gap(one) > 0 && gap(one) <= most && !isTooFew(one, measure));
 }
 
 export function labelOf(area: Area, { own, isComposite }: Comparison): Said {

@@ -49,6 +49,10 @@ export function tagShares(tags: readonly Tag[], own: Tally, country: Tally): Tag
     .sort((a, b) => b.count - a.count || a.at - b.at);
 }
 
+function isFirstOfFamily(one: TagShare, at: number, all: readonly TagShare[]): boolean {
+  return all.findIndex(({ tag }) => tag.family === one.tag.family) === at;
+}
+
 /** The least likely first, and one for each family of tags. */
 export function specialitiesOf(tags: readonly Tag[], own: Tally, country: Tally): TagShare[] {
   return tagShares(tags, own, country)
@@ -59,7 +63,7 @@ export function specialitiesOf(tags: readonly Tag[], own: Tally, country: Tally)
     }))
     .filter(({ chance }) => chance < chanceMax(tags))
     .sort((a, b) => a.chance - b.chance)
-    .filter((one, at, all) => all.findIndex(({ tag }) => tag.family === one.tag.family) === at);
+    .filter(isFirstOfFamily);
 }
 
 const rareMax = 3;
@@ -72,5 +76,6 @@ export function rareTags(tags: readonly Tag[], own: Tally, country: Tally): TagS
   return tagShares(tags, own, country)
     .filter((one) => one.ratio <= 0.5 && expected(one) >= taggedMin && chance(one) < chanceMax(tags))
     .sort((a, b) => expected(b) - b.count - (expected(a) - a.count))
+    .filter(isFirstOfFamily)
     .slice(0, rareMax);
 }

@@ -44,7 +44,7 @@ function insertLast(
   );
 }
 
-/** They become public, after those that are kept already. */
+/** They come after those that are kept already. A strength becomes public. */
 export function keepFindings(ctx: Ctx, findings: readonly Finding[], once: string | null): Done {
   return change(ctx, 'territory_finding.kept', once, async (tx) => {
     for (const finding of findings) await insertLast(tx, ctx, finding, null, false);
@@ -54,6 +54,13 @@ export function keepFindings(ctx: Ctx, findings: readonly Finding[], once: strin
 /** Keeps a proposal under this title, or without one. */
 export function saveTitle(ctx: Ctx, proposal: Finding, title: Title | null, once: string | null): Done {
   return change(ctx, 'territory_finding.edited', once, (tx) => insertLast(tx, ctx, proposal, title, true));
+}
+
+export function publishWeakness(ctx: Ctx, key: string, isPublished: boolean, once: string): Done {
+  return change(ctx, `territory_finding.${isPublished ? 'published' : 'withdrawn'}`, once, (tx) =>
+    sql`update register.kept_finding set is_published = ${isPublished}
+      where ${owned(ctx)} and key = ${key}`.execute(tx),
+  );
 }
 
 export function removeFinding(ctx: Ctx, key: string, once: string): Done {

@@ -7,10 +7,10 @@ import type { FormField } from '#kit/fields/form-field.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { keepFindings, moveFinding, removeFinding, saveTitle } from './actions.ts';
+import { keepFindings, moveFinding, publishWeakness, removeFinding, saveTitle } from './actions.ts';
 import { findingsPath, type KeptFinding } from './kept.rules.ts';
 import { findingRefusals, findingWords as w } from './messages.ts';
-import { type Finding, inBoth } from './model/finding.rules.ts';
+import { type Finding, inBoth, isWeakness } from './model/finding.rules.ts';
 import { proposedFindings } from './proposals.queries.ts';
 import { checkedFindings } from './queries.ts';
 import { titleFaults, titleOf } from './title.rules.ts';
@@ -49,7 +49,7 @@ export const keepForm: DeclaredForm<TeamFindings> = fieldForm({
   },
 });
 
-const ways = ['up', 'down', 'remove'] as const;
+const ways = ['up', 'down', 'remove', 'publish', 'unpublish'] as const;
 
 /** The page gives the buttons that apply. */
 export const arrangeForm: DeclaredForm<TeamFindings> = fieldForm({
@@ -65,6 +65,10 @@ export const arrangeForm: DeclaredForm<TeamFindings> = fieldForm({
     const { way } = sent.values;
     if (!kept.some((one) => one.key === key)) return refuse('ALREADY_DONE');
     if (way === 'remove') return removeFinding(ctx, key, sent.key);
+    if (way === 'publish' || way === 'unpublish')
+      return kept.some((one) => one.key === key && one.finding && isWeakness(one.finding))
+        ? publishWeakness(ctx, key, way === 'publish', sent.key)
+        : refuse('FINDING_GONE');
     const shown = kept.filter((one) => !one.withdrawal).map((one) => one.key);
     const neighbour = shown.includes(key) && shown[shown.indexOf(key) + (way === 'up' ? -1 : 1)];
     return neighbour ? moveFinding(ctx, key, neighbour, sent.key) : refuse('ALREADY_DONE');

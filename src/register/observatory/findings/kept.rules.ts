@@ -1,5 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
-import type { Finding } from './model/finding.rules.ts';
+import { type Audience, type Finding, isWeakness } from './model/finding.rules.ts';
 import { type Title, titleHolds, withTitle } from './title.rules.ts';
 
 /** The team's page. */
@@ -17,6 +17,8 @@ export interface KeptRow {
   readonly key: string;
   readonly lastRead: Said;
   readonly title: Title | null;
+  /** Read for a weakness only. */
+  readonly isPublished: boolean;
 }
 
 /** `unsupported`: the rules do not propose it any more. `private`: its source is. */
@@ -25,7 +27,7 @@ export type Withdrawal = 'unsupported' | 'private';
 export interface KeptFinding extends KeptRow {
   /** Today's, under the team's title if that still holds. */
   readonly finding: Finding | null;
-  /** Null while it is public. */
+  /** Null while it may be shown. */
   readonly withdrawal: Withdrawal | null;
   /** The team's title may have become false, so Totem's statement is shown alone. */
   readonly isTitleStale: boolean;
@@ -39,9 +41,13 @@ export function checkKept(row: KeptRow, proposals: readonly Finding[]): KeptFind
   return { ...row, finding, withdrawal: proposal.isPublishable ? null : 'private', isTitleStale };
 }
 
+export function isShownTo(audience: Audience, { finding, withdrawal, isPublished }: KeptFinding): boolean {
+  return finding !== null && !withdrawal && (audience === 'dossier' || isPublished || !isWeakness(finding));
+}
+
 /** The strongest that may be published. Three findings of one kind would make one argument, so other kinds go first. */
 export function bestThree(strongest: readonly Finding[]): Finding[] {
-  const open = strongest.filter((one) => one.isPublishable);
+  const open = strongest.filter((one) => one.isPublishable && !isWeakness(one));
   const isThirdOfKind = (one: Finding, at: number): boolean =>
     open.slice(0, at).filter(({ kind }) => kind === one.kind).length >= 2;
   return [...open.filter((one, at) => !isThirdOfKind(one, at)), ...open.filter(isThirdOfKind)].slice(0, 3);

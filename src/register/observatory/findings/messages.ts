@@ -1,12 +1,12 @@
-import type { Said } from '#kit/base/i18n.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
 import type { Withdrawal } from './kept.rules.ts';
-import type { Finding } from './model/finding.rules.ts';
+import { type Finding, isWeakness, sentenceOf } from './model/finding.rules.ts';
 
 export const findingWords = {
   title: { fr: 'Constats', en: 'Findings' },
   lead: {
-    fr: 'Ce que vos données permettent d’affirmer sur le territoire. Un constat n’est public qu’une fois retenu, et ses chiffres suivent les données.',
-    en: 'What your data lets you say about the territory. A finding is public only once you keep it, and its figures follow the data.',
+    fr: 'Ce que vos données permettent d’affirmer sur le territoire. Un point fort devient public une fois retenu. Les chiffres suivent les données.',
+    en: 'What your data lets you say about the territory. A strength becomes public once you keep it. The figures follow the data.',
   },
   kept: { fr: 'Retenus', en: 'Kept' },
   keptHint: {
@@ -15,6 +15,21 @@ export const findingWords = {
   },
   withdrawn: { fr: 'Retirés de la publication', en: 'Withdrawn from publication' },
   proposed: { fr: 'Proposés', en: 'Proposed' },
+  weaknesses: { fr: 'Points faibles', en: 'Weaknesses' },
+  weaknessesHint: {
+    fr: 'Un jury attend un diagnostic lucide. Retenez un point faible, puis répondez-y par une action du plan. Il va dans le dossier et sa présentation, et n’est pas sur votre site tant que vous ne le publiez pas.',
+    en: 'A committee expects a frank assessment. Keep a weakness, then answer it with an action of the plan. It goes in the dossier and its talk, and is not on your site unless you publish it.',
+  },
+  unpublishedWeakness: {
+    fr: 'Point faible, non publié. Il sert au dossier et à sa présentation, y compris devant un conseil, qui siège en public.',
+    en: 'A weakness, not published. It serves the dossier and its talk, including before a council, which meets in public.',
+  },
+  publishedWeakness: {
+    fr: 'Point faible, publié sur votre site.',
+    en: 'A weakness, published on your site.',
+  },
+  publish: { fr: 'Publier sur le site', en: 'Publish on the site' },
+  unpublish: { fr: 'Retirer du site', en: 'Take off the site' },
   keep: { fr: 'Retenir', en: 'Keep' },
   keepBest: { fr: 'Retenir les trois premiers', en: 'Keep the first three' },
   up: { fr: 'Monter', en: 'Move up' },
@@ -32,18 +47,22 @@ export const findingWords = {
     en: (name: string, value: string) => `{${name}} for “${value}”`,
   },
   staleTitle: {
-    fr: 'Votre titre n’est plus publié, car il n’est peut-être plus exact. La phrase de Totem reste publique. Vérifiez le titre et ses chiffres, puis publiez-le de nouveau, ou videz-le.',
-    en: 'Your title is no longer published, as it may no longer be accurate. Totem’s statement is still public. Check the title and its figures, then publish it again or empty it.',
+    fr: 'Votre titre n’est plus montré, car il n’est peut-être plus exact. La phrase de Totem reste. Vérifiez le titre et ses chiffres, puis enregistrez-le de nouveau, ou videz-le.',
+    en: 'Your title is no longer shown, as it may no longer be accurate. Totem’s statement stays. Check the title and its figures, then save it again or empty it.',
   },
   fr: { fr: 'Titre en français', en: 'Title in French' },
   en: { fr: 'Titre en anglais', en: 'Title in English' },
-  save: { fr: 'Publier le titre', en: 'Publish the title' },
+  save: { fr: 'Enregistrer le titre', en: 'Save the title' },
   publicPage: { fr: 'Page du constat', en: 'The finding’s page' },
   picture: { fr: 'Télécharger l’image (PNG)', en: 'Download the picture (PNG)' },
   territory: { fr: 'Voir la page du territoire', en: 'See the territory’s page' },
   choice: {
     fr: (sentence: string) => `Constat\u00a0: ${sentence}`,
     en: (sentence: string) => `Finding: ${sentence}`,
+  },
+  weakChoice: {
+    fr: (sentence: string) => `Point faible\u00a0: ${sentence}`,
+    en: (sentence: string) => `Weakness: ${sentence}`,
   },
   teamOnly: {
     fr: 'Réservé à l’équipe : sa liste est privée. Si elle est publique, importez-la de nouveau en citant son adresse ou sa licence.',
@@ -77,6 +96,11 @@ export const findingWords = {
     en: 'Review findings or titles withdrawn from publication',
   },
 } as const;
+
+/** Its name in a list of choices. */
+export function findingLabel(finding: Finding, lang: Lang): string {
+  return findingWords[isWeakness(finding) ? 'weakChoice' : 'choice'][lang](sentenceOf(finding, lang));
+}
 
 export const withdrawalWords: Readonly<Record<Withdrawal, Said>> = {
   unsupported: {

@@ -4,12 +4,13 @@ import { owned, type Reader } from '#register/actors/core/territory.queries.ts';
 import { publicReader } from '#register/actors/core/visibility.queries.ts';
 import { readLabel } from '#register/actors/model/sector-labels.rules.ts';
 import { benchmarkFindings } from '../benchmark/queries.ts';
-import { checkKept, type KeptFinding, type KeptRow } from './kept.rules.ts';
-import type { Finding } from './model/finding.rules.ts';
+import { checkKept, isShownTo, type KeptFinding, type KeptRow } from './kept.rules.ts';
+import type { Audience, Finding } from './model/finding.rules.ts';
 import { proposedFindings } from './proposals.queries.ts';
 
 async function keptRows(ctx: Reader): Promise<KeptRow[]> {
-  const { rows } = await sql<KeptRow>`select key, last_read as "lastRead", rewording as title
+  const { rows } = await sql<KeptRow>`select key, last_read as "lastRead", rewording as title,
+      is_published as "isPublished"
     from register.kept_finding where ${owned(ctx)} order by position, key`.execute(ctx.db);
   return rows;
 }
@@ -22,9 +23,9 @@ export async function checkedFindings(ctx: Ctx & Reader): Promise<KeptFinding[]>
   return rows.map((row) => checkKept(ctx.places ? { ...row, title: null } : row, proposals));
 }
 
-/** What the public may see: kept, still supported and publishable, in the team's order and under its titles. */
-export async function keptFindings(ctx: Ctx): Promise<Finding[]> {
-  return (await checkedFindings(ctx)).flatMap(({ finding, withdrawal }) => (!withdrawal && finding) || []);
+/** Kept, still supported and publishable, in the team's order and under its titles. Every output reads them here. */
+export async function keptFindings(ctx: Ctx, audience: Audience = 'public'): Promise<Finding[]> {
+  return (await checkedFindings(ctx)).flatMap((one) => (isShownTo(audience, one) && one.finding) || []);
 }
 
 /** The directory's sectors that the public specialities are about, in the team's order. */
@@ -38,6 +39,6 @@ export async function keptSectors(ctx: Ctx): Promise<string[]> {
   });
 }
 
-export async function keptFinding(ctx: Ctx, key: string): Promise<Finding | null> {
-  return (await keptFindings(ctx)).find((one) => one.key === key) ?? null;
+export async function keptFinding(ctx: Ctx, key: string, audience?: Audience): Promise<Finding | null> {
+  return (await keptFindings(ctx, audience)).find((one) => one.key === key) ?? null;
 }

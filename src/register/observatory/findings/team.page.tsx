@@ -9,10 +9,10 @@ import { page } from '#kit/ui/page.tsx';
 import { comparisonPath } from '../benchmark/comparison.rules.ts';
 import { readComparisons } from '../benchmark/queries.ts';
 import { arrangeForm, keepForm, type TeamFindings, titleForm } from './forms.page.ts';
-import { bestThree, type KeptFinding, pictureFilePath, publicFindingPath } from './kept.rules.ts';
+import { bestThree, isShownTo, type KeptFinding, pictureFilePath, publicFindingPath } from './kept.rules.ts';
 import { findingWords, withdrawalText } from './messages.ts';
 import { FindingCard } from './model/card.component.tsx';
-import { type Finding, sentenceOf } from './model/finding.rules.ts';
+import { type Finding, isWeakness, sentenceOf } from './model/finding.rules.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -29,23 +29,30 @@ function KeptCard({ visit, all, kept }: Props & { readonly kept: KeptFinding }):
   const moves = (['up', 'down'] as const)
     .filter((way) => !withdrawal && kept !== shown.at(way === 'up' ? 0 : -1))
     .map((way): Button => ({ label: w[way], icon: way, kind: 'secondary', name: 'way', value: way }));
-  const remove: Button = { label: w.remove, kind: 'secondary', name: 'way', value: 'remove' };
+  const isWeak = !withdrawal && finding !== null && isWeakness(finding);
+  const publication = kept.isPublished ? 'unpublish' : 'publish';
+  const others = (isWeak ? ([publication, 'remove'] as const) : (['remove'] as const)).map(
+    (way): Button => ({ label: w[way], kind: 'secondary', name: 'way', value: way }),
+  );
   const tools = (
     <div class="finding-tools">
       {withdrawal && <Notice kind="warning" text={withdrawalText(withdrawal, finding)[lang]} />}
+      {isWeak && <Notice kind="info" text={kept.isPublished ? w.publishedWeakness : w.unpublishedWeakness} />}
+      {isShownTo('public', kept) && (
+        <p class="row">
+          <a href={href(publicFindingPath(key))}>{w.publicPage}</a>
+          <a href={href(pictureFilePath(key))} download>
+            {w.picture}
+          </a>
+        </p>
+      )}
       {!withdrawal && (
         <>
-          <p class="row">
-            <a href={href(publicFindingPath(key))}>{w.publicPage}</a>
-            <a href={href(pictureFilePath(key))} download>
-              {w.picture}
-            </a>
-          </p>
           {isTitleStale && <Notice kind="warning" text={w.staleTitle} />}
           <titleForm.Form {...form} {...(!isTitleStale && { folded: w.writeTitle })} />
         </>
       )}
-      <arrangeForm.Form {...form} button={[...moves, remove]} />
+      <arrangeForm.Form {...form} button={[...moves, ...others]} />
     </div>
   );
   return finding ? (
@@ -130,9 +137,10 @@ export async function drawFindings(visit: Visit, all: TeamFindings): Promise<Res
     kept
       .filter((one) => Boolean(one.withdrawal) === isWithdrawn)
       .map((one) => <KeptCard key={one.key} visit={visit} all={all} kept={one} />);
-  const proposedCards = open.map((one) => (
-    <ProposedCard key={one.key} visit={visit} all={all} finding={one} />
-  ));
+  const proposedCards = (areWeak: boolean): VNode[] =>
+    open
+      .filter((one) => isWeakness(one) === areWeak)
+      .map((one) => <ProposedCard key={one.key} visit={visit} all={all} finding={one} />);
   const hasList = (await readComparisons(visit.ctx)).length > 0;
   return page(visit, {
     title: w.title,
@@ -148,7 +156,7 @@ export async function drawFindings(visit: Visit, all: TeamFindings): Promise<Res
         <Group id="retenus" title={w.kept} cards={keptCards(false)}>
           <p class="muted">{w.keptHint}</p>
         </Group>
-        <Group id="proposes" title={w.proposed} cards={proposedCards}>
+        <Group id="proposes" title={w.proposed} cards={proposedCards(false)}>
           {best.length === 3 && (
             <keepForm.Form
               visit={visit}
@@ -156,6 +164,9 @@ export async function drawFindings(visit: Visit, all: TeamFindings): Promise<Res
               button={w.keepBest}
             />
           )}
+        </Group>
+        <Group id="points-faibles" title={w.weaknesses} cards={proposedCards(true)}>
+          <p class="muted">{w.weaknessesHint}</p>
         </Group>
       </>
     ),

@@ -14,6 +14,7 @@ const subjects: readonly (readonly [RegExp, RegExp])[] = [
   ],
   [/\b(equipe|team|gouvernance|governance)\b/, /^plan-(team|board)$/],
   [/\b(lieu|batiment|building)/, /^plan-place$/],
+  [/\b(faible|faiblesse|weak|freins?\b|manques?\b|diagnosti)/, /^finding-weak-/],
   [/\b(champion|pepite|success|reussite|locomotive|scale.?up)/, /^(finding-champions-|champions$)/],
   [
     /\b(levee|fonds|capital\b|invest|financement|funding|raised)/,
@@ -33,7 +34,7 @@ const subjects: readonly (readonly [RegExp, RegExp])[] = [
   [/\b(mobilis|feder|communaute\b|community|soutiens|supporters|entrepreneurs\b)/, /^community$/],
   [
     /\b(atouts?|forces|strengths?|remarquables?|remarkable|ecosystemes?|ecosystems?)\b/,
-    /^(finding-|figures$|champions$)/,
+    /^(finding-(?!weak-)|figures$|champions$)/,
   ],
 ];
 

@@ -3,7 +3,7 @@ import type { Lang } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { findingChart } from '#register/parts.tsx';
-import { findingPrefix, keptFindings } from '#register/public.ts';
+import { findingPrefix, isWeakness, keptFindings } from '#register/public.ts';
 import type { AnswerBlock } from '../../../model/rich-answer.rules.ts';
 import type { Candidature } from '../../candidatures/queries.ts';
 import { directoryReader } from '../figures/counts.queries.ts';
@@ -30,7 +30,7 @@ function withShare(champions: AnswerBlock, share: AnswerBlock, isTitle: boolean)
 }
 
 /**
- * The first kept findings, with plain counts where there are too few, then the champions.
+ * The first kept strengths, with plain counts where there are too few, then the champions.
  * An imported dossier keeps what its own site showed.
  */
 export async function readOverview(reader: Ctx, dossier: Pick<Candidature, 'id'>): Promise<AnswerBlock[]> {
@@ -38,7 +38,7 @@ export async function readOverview(reader: Ctx, dossier: Pick<Candidature, 'id'>
   if (imported) return [...imported];
   const ctx = await directoryReader({ ...reader, seesTeamOnly: false }, dossier.id);
   if (!ctx) return [];
-  const all = await keptFindings(ctx);
+  const all = (await keptFindings(ctx)).filter((one) => !isWeakness(one));
   const counted = all.find(({ key }) => key === 'champions-funds')?.champions;
   const kept = all.map((finding) => ({
     ...findingChart(finding, civilDay(ctx.now())),

@@ -7,7 +7,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { directoryBlock, directoryBlockChoices } from '#register/parts.tsx';
-import { type BlockChoice, lowerBoundWords } from '#register/public.ts';
+import { type Audience, type BlockChoice, findingPrefix, lowerBoundWords } from '#register/public.ts';
 import {
   type AnswerBlock,
   type AnswerImage,
@@ -48,7 +48,7 @@ export async function findBlock(
     return planAnswerBlock(await dossierPlan(reader, dossier.id), id, reader.now());
   const imported = assets.filter((one) => one.kind === 'block').find((one) => one.content.id === id);
   if (imported) return imported.content;
-  const block = await countedBlock(reader, dossier, id);
+  const block = await countedBlock(reader, dossier, id, 'dossier');
   return block && withPresentedCounts(reader, dossier, block);
 }
 
@@ -72,19 +72,24 @@ async function withPresentedCounts(ctx: Ctx, dossier: Dossier, block: AnswerBloc
 
 /** Any write can change a block. */
 const cachedBlock = cached({
-  key: (ctx: Ctx & InDirectory, id: string) =>
-    JSON.stringify([ctx.territory.id, ctx.places, civilDay(ctx.now()), id]),
+  key: (ctx: Ctx & InDirectory, id: string, audience?: Audience) =>
+    JSON.stringify([ctx.territory.id, ctx.places, civilDay(ctx.now()), id, audience]),
   limit: 32,
   load: directoryBlock,
 });
 
 /** As the public directory gives it today, in the candidature's places. */
-export async function countedBlock(reader: Ctx, dossier: Dossier, id: string): Promise<AnswerBlock | null> {
+export async function countedBlock(
+  reader: Ctx,
+  dossier: Dossier,
+  id: string,
+  audience?: Audience,
+): Promise<AnswerBlock | null> {
   const ctx = await directoryReader(reader, dossier.id);
   if (!ctx) return null;
   if (id === championsId) return championsBlock(ctx);
   if (id === communityId) return communityBlock(ctx, await countPersonalSupporters(ctx, dossier.id));
-  const block = await cachedBlock(ctx, id);
+  const block = await cachedBlock(ctx, id, id.startsWith(findingPrefix) ? audience : undefined);
   return block && { ...block, id };
 }
 

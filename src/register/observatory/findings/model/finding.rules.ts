@@ -2,7 +2,8 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import type { Item } from '#kit/blocks/block.ts';
 
-export type FindingKind = 'rank' | 'speciality' | 'growth' | 'champions' | 'chain' | 'cooperation';
+export type FindingKind =
+  'rank' | 'speciality' | 'growth' | 'champions' | 'chain' | 'cooperation' | 'weakness';
 
 /** An `Item` in both languages. */
 export type PictureItem = Omit<Item, 'label' | 'note'> & { readonly label: Said; readonly note?: Said };
@@ -59,6 +60,13 @@ export type ShownFinding = Pick<
 
 export function sentenceOf({ sentence, values }: Pick<Finding, 'sentence' | 'values'>, lang: Lang): string {
   return sentence[lang].replace(/\{(\w+)\}/g, (whole, name: string) => values[name]?.[lang] ?? whole);
+}
+
+/** A dossier and its talk also get the weaknesses that the team has not published. */
+export type Audience = 'public' | 'dossier';
+
+export function isWeakness({ kind }: Pick<Finding, 'kind'>): boolean {
+  return kind === 'weakness';
 }
 
 export function inBoth(text: (lang: Lang) => string): Said {
