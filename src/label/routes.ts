@@ -31,6 +31,7 @@ import { auditsRoutes } from './held/audits/routes.ts';
 import { deadlinesRoutes } from './held/deadlines/routes.ts';
 import { followUpRoutes } from './held/follow-up/routes.ts';
 import { networkRoutes } from './held/network/routes.ts';
+import { projectRoutes } from './held/project/routes.ts';
 import { callOverview, sessionOverview } from './overview/round/page.tsx';
 import { overviewRoutes } from './overview/routes.ts';
 import { rehearsalRoutes } from './rehearsal/routes.ts';
@@ -63,6 +64,7 @@ const routes: readonly Route[] = [
   ...pastRoutes,
   ...planRoutes,
   ...planTeamRoutes,
+  ...projectRoutes,
   ...rehearsalRoutes,
   ...scoringRoutes,
   ...signUpRoutes,

@@ -256,6 +256,23 @@ export interface Declaration<Ctx> {
   readonly findChampions?: (ctx: Ctx) => Promise<{ title: Said; slugs: readonly string[] } | null>;
   /** Reads the missions that an award funds. */
   readonly findFundedMissions?: (ctx: Ctx, awardId: string) => Promise<FundedMission[]>;
+  /** Counts a definition in the directory of a label, or of its applicant, within these places. */
+  readonly countForLabel?: (
+    ctx: Ctx,
+    label: { readonly slug: string; readonly organisationId: string },
+    count: { readonly code: string; readonly places: readonly string[]; readonly day: string },
+  ) => Promise<number | null>;
+  /** Reads the awards that went to a label's team or territory. */
+  readonly findLabelAwards?: (
+    ctx: Ctx,
+    label: { readonly slug: string; readonly organisationId: string; readonly standing: string },
+  ) => Promise<{ readonly id: string; readonly name: string }[]>;
+  /** Reads what an award has paid up to a day, less what was paid back: cents by year. */
+  readonly findAwardPayments?: (
+    ctx: { readonly db: ReadDb },
+    id: string,
+    day: string,
+  ) => Promise<Map<number, number>>;
   /** Mails those who asked for a meeting at a mission, in the transaction that changes it. */
   readonly tellMeetings?: (tx: Tx, ctx: Ctx, news: MeetingNews) => Promise<void>;
   readonly obligations?: readonly ObligationShape<Ctx>[];

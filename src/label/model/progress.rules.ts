@@ -122,7 +122,7 @@ export interface PlanProgress {
 export interface Receipts {
   readonly byYear: ReadonlyMap<number, number | null>;
   readonly awardId: string | null;
-  /** Of the latest news or payment. */
+  /** Of the latest typed amount. */
   readonly day: string | null;
 }
 

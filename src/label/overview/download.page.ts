@@ -9,6 +9,7 @@ import { decisionSubject, externalCall } from '../candidature/candidatures/exter
 import { listCandidatures } from '../candidature/candidatures/queries.ts';
 import { readDraft } from '../candidature/dossier/draft.queries.ts';
 import { readAssets } from '../candidature/dossier/embeds/queries.ts';
+import { readNews } from '../candidature/plan/news.queries.ts';
 import { readPlan } from '../candidature/plan/queries.ts';
 import { readLocalTeam } from '../candidature/plan/team/queries.ts';
 import { planPictures } from '../candidature/plan/team/rules.ts';
@@ -35,6 +36,8 @@ export async function* applicationFiles({ ctx, viewer }: Visit): AsyncGenerator<
     const draft = jsonText(await readDraft(ctx, id));
     yield { path: ['candidatures', slug, 'brouillon.json'], content: draft };
     yield { path: ['candidatures', slug, 'plan.json'], content: jsonText(await readPlan(ctx, id)) };
+    const news = await readNews(ctx, id);
+    if (news.length > 0) yield { path: ['candidatures', slug, 'nouvelles.json'], content: jsonText(news) };
     const team = await readLocalTeam(ctx, id);
     const leader = team.posts.find((post) => post.isLeader);
     const followUp = {

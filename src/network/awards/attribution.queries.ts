@@ -6,6 +6,7 @@ import { cached } from '#journal/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { labelPlaces, matchesOf, readTerritories } from '#label/public.ts';
@@ -180,3 +181,10 @@ export async function readAttributedAwards(
     return territory && award.entries.length > 0 ? { ...territory, award, siren: sirenOf(award) } : [];
   });
 }
+
+export const findLabelAwards: NonNullable<DataDeclaration['findLabelAwards']> = async (ctx, label) =>
+  (await readAttributedAwards(ctx, { standing: label.standing === 'rehearsal' ? 'rehearsal' : 'real' }))
+    .filter(
+      ({ award, labelSlug }) => labelSlug === label.slug || award.organisationId === label.organisationId,
+    )
+    .map(({ award }) => ({ id: award.id, name: `${award.beneficiary}, ${award.title}` }));

@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import { cached } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { type LabelStart, labelStarts } from '#label/public.ts';
 import { ownSites } from '#people/public.ts';
@@ -19,6 +20,7 @@ import type { Baseline } from './baseline.rules.ts';
 import {
   compared,
   type Followed,
+  measurementOf,
   progressOf,
   resultDay,
   sinceFirstLabel,
@@ -157,3 +159,16 @@ export async function labelChangeLines(
   const day = resultDay(year, civilDay(ctx.now()));
   return linesOf(await followedOn(ctx, slug, day, site), code, day);
 }
+
+/** Without fictitious organisations, like the label's results. */
+export const countForLabel: NonNullable<DataDeclaration['countForLabel']> = async (
+  ctx,
+  label,
+  { code, places, day },
+) => {
+  const site = { publicUrl: '', example: false };
+  const followed =
+    (await followedOn(ctx, label.slug, day, site)) ??
+    (await withBaseline(ctx, { ...label, since: null, targets: [] }, await labelDirectory(ctx, label, site)));
+  return followed.directory && (measurementOf(followed, code, day, places).present?.value ?? null);
+};

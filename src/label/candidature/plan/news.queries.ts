@@ -12,19 +12,22 @@ export async function readNews(ctx: Pick<Ctx, 'db'>, candidatureId: string): Pro
   return rows;
 }
 
-/** By the funding line's id, up to `day` if it is given. */
+/** By the funding line's id, up to `day` if it is given. A line that names an award has that award's payments. */
 export async function readReceipts(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Pick<Ctx, 'db'> & Partial<Pick<Ctx, 'data'>>,
   candidatureId: string,
   day = '9999',
 ): Promise<Map<string, Receipts>> {
   const news = (await readNews(ctx, candidatureId)).filter(
-    (one) => one.kind === 'funding' && one.status === 'accepted' && one.day <= day,
+    ({ kind, status }) => kind === 'funding' && status === 'accepted',
   );
+  const paidBy = ctx.data?.find((one) => one.findAwardPayments)?.findAwardPayments;
   const receipts = new Map<string, Receipts>();
-  for (const [id, own] of Map.groupBy(news, ({ subjectId }) => subjectId ?? '')) {
-    const { awardId = null, day: last = null } = own.at(-1) ?? {};
-    receipts.set(id, { awardId, day: last, byYear: amountsByYear(own) });
+  for (const [id, all] of Map.groupBy(news, ({ subjectId }) => subjectId ?? '')) {
+    const awardId = all.at(-1)?.awardId ?? null;
+    const typed = awardId ? [] : all.filter((one) => one.day <= day);
+    const byYear = (awardId && (await paidBy?.(ctx, awardId, day))) || amountsByYear(typed);
+    receipts.set(id, { awardId, day: typed.at(-1)?.day ?? null, byYear });
   }
   return receipts;
 }

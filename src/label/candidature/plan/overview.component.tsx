@@ -22,7 +22,7 @@ function Head({ view, grid, row }: { view: PlanView; grid: Grid; row: GridRow })
   const w = inLang(planWords, grid.lang);
   const summary = planBlock('summary', plan, grid.lang);
   const link = (below: string, label: string): VNode => (
-    <li key={below}>{grid.posted ? <a href={visit.href(planPath(slug, below))}>{label}</a> : label}</li>
+    <li key={below}>{view.hasForms ? <a href={visit.href(planPath(slug, below))}>{label}</a> : label}</li>
   );
   const targets = plan.targets.filter(({ actionId }) => actionId === null);
   return (
@@ -40,7 +40,7 @@ function Head({ view, grid, row }: { view: PlanView; grid: Grid; row: GridRow })
               </a>
             </li>
           )}
-          {grid.posted && [link(planForms.target, w.addMainTarget), link(planForms.head, w.editHead)]}
+          {view.hasForms && [link(planForms.target, w.addMainTarget), link(planForms.head, w.editHead)]}
         </ul>
       </div>
       {summary && <BlockDrawing block={summary} lang={grid.lang} />}
@@ -104,7 +104,7 @@ export function PlanOverview({ view, state, actionPages, linePages, side }: Prop
         {state && <p class="plan-help">{w.help}</p>}
       </Card>
       <div class="plan-money" data-wide={plan.years.length > yearsBesideRemarks ? '' : undefined}>
-        <Card id="financeurs" title={w.fundersTitle} link={state && addFunding}>
+        <Card id="financeurs" title={w.fundersTitle} link={view.hasForms && addFunding}>
           {funders && <BlockDrawing block={funders} lang={visit.lang} />}
           <FundingTable view={view} grid={grid} />
           {linePages}

@@ -4,6 +4,10 @@ import { type FunderKind, planActionsMax, planFundersMax, planYearsMax } from '.
 import type { PlanRecordKind } from './draft.rules.ts';
 
 export const planWords = {
+  labelled: {
+    fr: 'Le label est obtenu : ouvrez une ligne pour la modifier, en donnant la raison. La version déposée ne change pas.',
+    en: 'The label was awarded: open a row to change it, and give the reason. The filed version does not change.',
+  },
   title: { fr: 'Le plan du projet', en: 'The project’s plan' },
   ambition: { fr: 'Notre ambition', en: 'Our ambition' },
   ambitionHint: {
@@ -158,6 +162,8 @@ export const remarkWords = {
 } as const;
 
 export const recordWords = {
+  reason: { fr: 'Raison du changement', en: 'Reason for the change' },
+  removalReason: { fr: 'Raison du retrait', en: 'Reason for removing it' },
   action: { fr: 'Modifier l’action', en: 'Edit the action' },
   funding: { fr: 'Modifier le financement', en: 'Edit the funding line' },
   target: { fr: 'Modifier la cible', en: 'Edit the target' },

@@ -13,7 +13,6 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { type Paged, paged } from '#kit/ui/paged.tsx';
 import { dossierWords } from '../../core/dossier.messages.ts';
-import { mayStillChange } from '../../model/support-window.rules.ts';
 import { ownDossier } from '../candidatures/access.page.ts';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
@@ -33,6 +32,7 @@ import { type CellFault, cellChanges, cellHash, seenCells, type TypedCell } from
 import { proposedYears } from './draft.rules.ts';
 import { planFaultWords } from './faults.messages.ts';
 import { planFindings } from './findings.queries.ts';
+import { planStage } from './labelled.queries.ts';
 import { PlanOverview } from './overview.component.tsx';
 import { cellFaultWords, planWords } from './page.messages.ts';
 import { planForms, planPath } from './paths.rules.ts';
@@ -149,8 +149,9 @@ function withRows<Row extends { readonly id: string }>(
 async function draw(visit: Visit, { candidature, seen }: Edited): Promise<Response> {
   const { ctx, lang, site, url } = visit;
   const w = inLang(planWords, lang);
-  const { id, slug, state } = candidature;
-  const isOpen = mayStillChange(state);
+  const { id, slug } = candidature;
+  const stage = await planStage(ctx, candidature);
+  const isOpen = stage === 'draft';
   const stored = await readPlan(ctx, id);
   const plan =
     isOpen && stored.years.length === 0 ? { ...stored, years: proposedYears(civilDay(ctx.now())) } : stored;
@@ -168,6 +169,7 @@ async function draw(visit: Visit, { candidature, seen }: Edited): Promise<Respon
   const view: PlanView = {
     visit,
     slug,
+    hasForms: stage !== 'closed',
     plan,
     sums: planSums(plan),
     findings: isOpen ? await planFindings(visit.ctx, candidature.id) : [],
@@ -192,7 +194,8 @@ async function draw(visit: Visit, { candidature, seen }: Edited): Promise<Respon
     headers: { 'cache-control': 'private, no-store' },
     heading: { kicker: candidature.title[lang] },
     actions: [
-      isOpen && { path: planPath(slug, planForms.action), label: w.addAction, main: true },
+      view.hasForms && { path: planPath(slug, planForms.action), label: w.addAction, main: true },
+      stage === 'labelled' && { path: planPath(slug, planForms.removed), label: w.removed },
       isOpen && { path: planPath(slug, 'import'), label: spreadsheetWords.title[lang], icon: 'columns' },
       <a
         key="workbook"
@@ -204,7 +207,7 @@ async function draw(visit: Visit, { candidature, seen }: Edited): Promise<Respon
         {spreadsheetWords.download[lang]}
       </a>,
     ],
-    notice: !isOpen && { kind: 'info', text: dossierWords.closed[lang] },
+    notice: !isOpen && { kind: 'info', text: view.hasForms ? w.labelled : dossierWords.closed[lang] },
     body: isOpen ? <cellsForm.Form visit={visit} thing={edited} /> : <PlanOverview {...parts} state={null} />,
   });
 }

@@ -6,6 +6,7 @@ import { ok, refuse } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, fieldScreens } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
 import { byField } from '#kit/forms/declare-form.tsx';
 import type { Button } from '#kit/forms/form-spec.ts';
 import { found } from '#kit/http/stop.ts';
@@ -14,7 +15,6 @@ import { type Crumb, page } from '#kit/ui/page.tsx';
 import { Card, CardRows } from '#kit/ui/record/card.tsx';
 import { isWeakness, sentenceOf } from '#register/public.ts';
 import { dossierWords } from '../../core/dossier.messages.ts';
-import { mayStillChange } from '../../model/support-window.rules.ts';
 import { ownDossier } from '../candidatures/access.page.ts';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
@@ -41,6 +41,7 @@ import {
   targetForm,
 } from './fields.component.ts';
 import { planFindings } from './findings.queries.ts';
+import { planStage } from './labelled.queries.ts';
 import { planWords, recordKindNames, recordWords } from './page.messages.ts';
 import { planForms, planPath } from './paths.rules.ts';
 import { readPlanDraft } from './queries.ts';
@@ -54,6 +55,7 @@ const refusals = {
 
 interface Located {
   readonly candidature: Candidature;
+  readonly stage: Awaited<ReturnType<typeof planStage>>;
   /** As in the address. */
   readonly id: string;
   readonly draft: PlanDraft;
@@ -73,11 +75,12 @@ async function locate(visit: Visit): Promise<Located> {
   const candidature = await ownDossier(visit);
   const id = params['id'] ?? '';
   const draft = withYears(await readPlanDraft(ctx, candidature.id), civilDay(ctx.now()));
+  const stage = await planStage(ctx, candidature);
   const kind = kindIn(draft, id);
   if (kind || Object.values<string>(planForms).includes(id))
-    return { candidature, id, draft, kind, removed: null };
+    return { candidature, stage, id, draft, kind, removed: null };
   const removed = found((await readRemoved(ctx, candidature.id, draft)).find((one) => one.id === id) ?? null);
-  return { candidature, id, draft, kind: removed.kind, removed };
+  return { candidature, stage, id, draft, kind: removed.kind, removed };
 }
 
 async function findingChoices({ ctx }: Visit, candidatureId: string): Promise<FindingChoice[]> {
@@ -128,8 +131,12 @@ function buttonChanges(draft: PlanDraft, { id, removed }: Located, act: string):
   return [{ kind: 'order', actionIds: ids.filter((one) => one !== id).toSpliced(rank, 0, id) }];
 }
 
-function buttonsOf({ lang }: Visit, { id, draft, removed }: Located): Button[] {
-  const rank = draft.actions.findIndex((action) => action.id === id);
+function reasonField({ stage }: Located, label: Said): FormField<string | null> {
+  return stage === 'labelled' ? ask.text(label, { max: 1000 }) : ask.fixed(null);
+}
+
+function buttonsOf({ lang }: Visit, { stage, id, draft, removed }: Located): Button[] {
+  const rank = stage === 'labelled' ? -1 : draft.actions.findIndex((action) => action.id === id);
   const moves: Act[] = [];
   if (rank > 0) moves.push('up');
   if (rank >= 0 && rank < draft.actions.length - 1) moves.push('down');
@@ -144,7 +151,10 @@ function buttonsOf({ lang }: Visit, { id, draft, removed }: Located): Button[] {
 
 const buttons = fieldForm({
   load: locate,
-  fields: { act: ask.hidden() },
+  fields: (_, located) => ({
+    act: ask.hidden(),
+    why: reasonField(located, located.removed ? recordWords.reason : recordWords.removalReason),
+  }),
   form: (visit, located) => ({
     path: planPath(located.candidature.slug, located.id),
     button: buttonsOf(visit, located),
@@ -154,6 +164,7 @@ const buttons = fieldForm({
     changePlan(ctx, viewer, {
       candidatureId: located.candidature.id,
       once: key,
+      reason: values.why,
       changes: (draft) => ok(buttonChanges(draft, located, values.act)),
     }),
   refusals,
@@ -163,7 +174,7 @@ const buttons = fieldForm({
 /** What goes with a stored record, under its form. */
 function Related({ visit, located }: { readonly visit: Visit; readonly located: Located }): VNode | null {
   const { candidature, id, draft, kind, removed } = located;
-  if (!kind || !mayStillChange(candidature.state)) return null;
+  if (!kind || located.stage === 'closed') return null;
   const { lang } = visit;
   const { slug } = candidature;
   const others = draft.targets.filter(({ actionId }) => actionId === id).slice(1);
@@ -191,7 +202,7 @@ const recordScreens = fieldScreens({
     const located = await locate(visit);
     return { ...located, ...(await formOf(visit, located)) };
   },
-  fields: (_, { form }) => form.field,
+  fields: (_, loaded) => ({ changes: loaded.form.field, reason: reasonField(loaded, recordWords.reason) }),
   page: (visit, loaded) => {
     const { lang } = visit;
     const { candidature, id, kind, removed, title, form } = loaded;
@@ -201,7 +212,7 @@ const recordScreens = fieldScreens({
       crumbs: crumbsOf(visit, candidature),
       headers: { 'cache-control': 'private, no-store' },
       texts: { [kind || id === planForms.head ? 'saved' : 'values']: form.texts(lang) },
-      closed: mayStillChange(candidature.state) ? removal : dossierWords.closed[lang],
+      closed: loaded.stage === 'closed' ? dossierWords.closed[lang] : removal,
       button: planWords.save[lang],
       after: <Related visit={visit} located={loaded} />,
     };
@@ -210,7 +221,8 @@ const recordScreens = fieldScreens({
     changePlan<'REMOVED'>(ctx, viewer, {
       candidatureId: candidature.id,
       once: key,
-      changes: (draft) => (kind && !kindIn(draft, id) ? refuse('REMOVED') : ok(values)),
+      reason: values.reason,
+      changes: (draft) => (kind && !kindIn(draft, id) ? refuse('REMOVED') : ok(values.changes)),
     }),
   refusals,
 });
@@ -219,13 +231,14 @@ async function showRemoved(visit: Visit): Promise<Response> {
   const { ctx, lang } = visit;
   const candidature = await ownDossier(visit);
   const draft = await readPlanDraft(ctx, candidature.id);
+  const stage = await planStage(ctx, candidature);
   const rows = (await readRemoved(ctx, candidature.id, draft)).map((removed) => ({
     text: removed.title,
     detail: recordKindNames[removed.kind][lang],
-    end: mayStillChange(candidature.state) && (
+    end: stage !== 'closed' && (
       <buttons.Form
         visit={visit}
-        thing={{ candidature, draft, removed, id: removed.id, kind: removed.kind }}
+        thing={{ candidature, stage, draft, removed, id: removed.id, kind: removed.kind }}
       />
     ),
   }));

@@ -6,6 +6,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { undeliveredAbout } from '#people/public.ts';
 import type { Outcome } from '../../model/commitment-standing.rules.ts';
+import { knownSum } from '../../model/progress.rules.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { citedResolutions } from '../commitments/resolutions.queries.ts';
 import type { DossierCommitment } from '../commitments/status.queries.ts';
@@ -17,6 +18,7 @@ import { lettersInForce } from '../letters/queries.ts';
 import { requestTopicName } from '../letters/requests/rules.ts';
 import { type ConsentRecords, consentOf } from '../letters/supporters/rules.ts';
 import type { FundingDraft } from './draft.rules.ts';
+import { readReceipts } from './news.queries.ts';
 import { amountCorrectedAt } from './origin.queries.ts';
 import { type Evidence, type LineState, lineState, type Setback } from './state.rules.ts';
 
@@ -151,10 +153,16 @@ export async function fundingStates(
     commitments.map(({ id }) => id),
   );
   const broken = new Set(deliveries.flatMap(({ id, outcome }) => (outcome === 'kept' ? [] : id)));
+  const receipts = await readReceipts(ctx, candidatureId);
   const found = [
     ...(await fromLetters(ctx, candidatureId)),
     ...(await fromNotes(ctx, candidatureId, commitments)),
     ...(await fromVotes(ctx, candidatureId, commitments)),
+    ...commitments.flatMap(({ id, line: { amount } }): Found[] => {
+      const { byYear, day = null } = receipts.get(id) ?? {};
+      const isPaid = amount.totalCents && knownSum(byYear?.values() ?? []) >= amount.totalCents;
+      return isPaid ? [{ id, state: 'paid', day }] : [];
+    }),
     ...deliveries.flatMap(({ id, day, isCurrent }): Found[] =>
       isCurrent ? [{ id, state: 'paid', day }] : [],
     ),

@@ -31,6 +31,8 @@ import { type Balance, centsWithoutYear, type PlanSums } from './sums.rules.ts';
 export interface PlanView {
   readonly visit: Visit;
   readonly slug: string;
+  /** Its records open in their forms, even if its cells cannot be edited. */
+  readonly hasForms: boolean;
   readonly plan: Plan;
   readonly sums: PlanSums;
   readonly findings: readonly Finding[];
@@ -118,7 +120,7 @@ function EditedRow({
       <tr id={`row-${row.id}`} data-new-id={isBlank ? newId(visit.ctx.now()) : undefined}>
         {children}
         <td class="plan-open">
-          {grid.posted && !isBlank && (
+          {view.hasForms && !isBlank && (
             <a class="tool" href={visit.href(planPath(slug, row.id))} title={planWords.details[grid.lang]}>
               <Icon name="edit" />
               <span class="visually-hidden">{`${planWords.details[grid.lang]}, ${row.title}`}</span>
@@ -135,7 +137,13 @@ function EditedRow({
   );
 }
 
-function Period({ plan, action }: { readonly plan: Plan; readonly action: PlanAction }): VNode | null {
+export function Period({
+  plan,
+  action,
+}: {
+  readonly plan: Pick<Plan, 'years' | 'priorities'>;
+  readonly action: PlanAction;
+}): VNode | null {
   const { start, end, priority, isRunningCosts } = action;
   const [first] = plan.years;
   if (!start || !end || first === undefined) return null;

@@ -59,7 +59,10 @@ interface Row extends Pick<LabelStart, 'slug' | 'organisationId' | 'territoryId'
   readonly declared: readonly string[];
 }
 
-function measureOf({ indicator: key, isLocal }: Target, row: Row): Pick<LabelTarget, 'code' | 'places'> {
+export function measureOf(
+  { indicator: key, isLocal }: Target,
+  row: Pick<Row, 'indicators' | 'filed' | 'declared'>,
+): Pick<LabelTarget, 'code' | 'places'> {
   if (key.startsWith(directoryPrefix)) return { code: key.slice(directoryPrefix.length), places: [] };
   const count = countOf(row.indicators?.find((one) => one.key === key));
   const filed = givenFigure(row.filed?.find((one) => one.indicator === key)?.figure);

@@ -6,6 +6,7 @@ import { ask } from '#kit/fields/ask.ts';
 import type { FormField, Label } from '#kit/fields/form-field.ts';
 import {
   type ActionProgress,
+  type FunderProgress,
   type NewsContent,
   noNews,
   reportedStates,
@@ -27,7 +28,7 @@ function amountField(label: Label, years: readonly YearAmounts[], year: number):
 }
 
 /** A target that Totem counts, or that has no value, is not asked. */
-function resultsField(all: readonly TargetProgress[]): FormField<NewsContent['results']> {
+export function resultsField(all: readonly TargetProgress[]): FormField<NewsContent['results']> {
   const targets = all.flatMap(({ target, isCounted }) => (isCounted || target.value === null ? [] : target));
   return ask
     .each(targets, ({ id, wording, value }) => {
@@ -41,7 +42,7 @@ function resultsField(all: readonly TargetProgress[]): FormField<NewsContent['re
     );
 }
 
-function resultsOf(targets: readonly TargetProgress[]): NewsContent['results'] {
+export function resultsOf(targets: readonly TargetProgress[]): NewsContent['results'] {
   return Object.fromEntries(targets.map(({ target, result }) => [target.id, result]));
 }
 
@@ -83,6 +84,41 @@ export function actionNewsField(progress: ActionProgress, year: number, suffix =
         before !== 'dropped' &&
         !text && { field: 'text', code: 'DROPPED_WITHOUT_REASON' },
     )
+    .map<NewsContent>(
+      (values) => ({ ...noNews, ...values, year }),
+      (news) => news,
+    );
+}
+
+export interface AwardChoice {
+  readonly id: string;
+  readonly name: string;
+}
+
+/** A line that an award pays is not asked its amount. */
+export function funderNewsField(
+  { line, years, awardId }: FunderProgress,
+  year: number,
+  awards: readonly AwardChoice[],
+): FormField<NewsContent> {
+  const names = Object.fromEntries(awards.map(({ id, name }) => [id, name]));
+  if (awardId) names[awardId] ??= '…';
+  const label = said((lang) => `${line.funder} — ${w.received[lang](year)}`);
+  return ask
+    .group({
+      cents: (awardId ? ask.fixed(null) : amountField(label, years, year)).named(`received-${line.id}`),
+      awardId: ask
+        .choice(
+          said((lang) => `${line.funder} — ${w.award[lang]}`),
+          names,
+          { prompt: '–' },
+        )
+        .ifBlank(null)
+        .askedIf(
+          (Object.keys(names).length > 0 && (line.funderKind ?? 'public') === 'public') || awardId !== null,
+        )
+        .named(`award-${line.id}`),
+    })
     .map<NewsContent>(
       (values) => ({ ...noNews, ...values, year }),
       (news) => news,

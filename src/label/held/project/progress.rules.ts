@@ -156,7 +156,10 @@ function funderProgress(records: Records, line: FundingLine): FunderProgress {
   const { amount, state, stateDay } = line;
   const receipts = records.receipts.get(line.id);
   const actual = new Map(receipts?.byYear);
-  const isPaid = state === 'paid' && earliestDay(stateDay ?? day) <= day;
+  // A fund's ledger is complete.
+  for (const year of receipts?.awardId ? years : [])
+    if (year <= yearOf(day)) actual.set(year, actual.get(year) ?? 0);
+  const isPaid = state === 'paid' && !receipts?.awardId && earliestDay(stateDay ?? day) <= day;
   let rest = isPaid ? Math.max(0, (amount.totalCents ?? 0) - knownSum(actual.values())) : 0;
   for (const year of isPaid ? years : []) {
     const planned = inYear(amount, year);

@@ -7,10 +7,10 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { signature, supportPermissions } from '../../../core/permissions.ts';
-import { mayStillChange } from '../../../model/support-window.rules.ts';
-import { holdCandidature } from '../../candidatures/locks.queries.ts';
+import { holdWithValidity } from '../../candidatures/locks.queries.ts';
 import { lockDraft } from '../../dossier/draft.actions.ts';
 import type { PlanChange, PlanDraft, PlanFaultCode } from '../draft.rules.ts';
+import { planStage } from '../labelled.queries.ts';
 import { readPlan, readPlanDraft } from '../queries.ts';
 import { writePlan } from '../store.actions.ts';
 import {
@@ -32,6 +32,10 @@ export interface Import {
   /** The plan from which `changes` were worked out. */
   readonly before: PlanDraft;
   readonly changes: readonly PlanChange[];
+}
+
+async function isDraft(tx: Tx, candidatureId: string, at: Date): Promise<boolean> {
+  return (await planStage({ db: readOnly(tx) }, await holdWithValidity(tx, candidatureId, at))) === 'draft';
 }
 
 async function write(
@@ -62,7 +66,7 @@ export function importPlan(
     isLong: true,
     events: { event: 'plan.imported', subject: `label/draft/${candidatureId}` },
     work: async (tx) => {
-      if (!mayStillChange((await holdCandidature(tx, candidatureId)).state)) return refuse('DRAFT_CLOSED');
+      if (!(await isDraft(tx, candidatureId, ctx.now()))) return refuse('DRAFT_CLOSED');
       const reader = { db: readOnly(tx) };
       const before = await readPlanDraft(reader, candidatureId);
       if (changesBetween(given.before, before).length > 0) return refuse('IMPORT_CHANGED');
@@ -95,7 +99,7 @@ export function undoPlanImport(
     isLong: true,
     events: { event: 'plan_import.undone', subject: `label/draft/${candidatureId}` },
     work: async (tx) => {
-      if (!mayStillChange((await holdCandidature(tx, candidatureId)).state)) return refuse('DRAFT_CLOSED');
+      if (!(await isDraft(tx, candidatureId, ctx.now()))) return refuse('DRAFT_CLOSED');
       const { rows } = await sql<{ changes: ImportRecord }>`update label.plan_import set is_undone = true
         where id = ${id} and candidature_id = ${candidatureId} and not is_undone returning changes`.execute(
         tx,

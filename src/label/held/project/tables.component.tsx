@@ -1,0 +1,244 @@
+// The tables of the project's page.
+import type { VNode } from 'preact';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { exactValue, type Value, valueText } from '#kit/blocks/value.ts';
+import { formatPartialDate, formatShortDate } from '#kit/dates/partial-date.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
+import { RowBar } from '#kit/ui/record/parts-bar.tsx';
+import { planPath } from '../../candidature/plan/paths.rules.ts';
+import { fundingStateNames } from '../../candidature/plan/state-names.rules.ts';
+import { Period } from '../../candidature/plan/tables.component.tsx';
+import type {
+  ActionProgress,
+  FunderProgress,
+  PlanProgress,
+  TargetProgress,
+} from '../../model/progress.rules.ts';
+import { actionStateNames, newsWords, projectWords } from './messages.ts';
+import { yearOf } from './progress.rules.ts';
+import { type ProgressSums, progressSums } from './sums.rules.ts';
+
+export interface ProjectView {
+  readonly visit: Visit;
+  readonly slug: string;
+  readonly progress: PlanProgress;
+  /** Null for the whole plan. */
+  readonly year: number | null;
+}
+
+const tones = {
+  upcoming: 'todo',
+  underWay: 'success',
+  late: 'error',
+  done: 'info',
+  dropped: 'blank',
+  silent: 'warning',
+};
+
+export function numberText(value: number | null, lang: Lang): string {
+  return valueText(exactValue(value, 'number'), lang);
+}
+
+/** What was filed, under a value that differs from it. */
+function Filed({
+  lang,
+  filed,
+  now,
+}: {
+  lang: Lang;
+  filed: string | null | undefined;
+  now: string;
+}): VNode | null {
+  return filed && filed !== now ? <small>{projectWords.filed[lang](filed)}</small> : null;
+}
+
+function Planned({ view, filed, now }: { view: ProjectView; filed: Value; now: Value }): VNode {
+  const { lang } = view.visit;
+  const isSame = !view.progress.filed || filed.amount === now.amount;
+  return (
+    <>
+      {valueText(now, lang)} <Filed lang={lang} filed={isSame ? null : valueText(filed, lang)} now="" />
+    </>
+  );
+}
+
+function Name({
+  view,
+  id,
+  name,
+  notes,
+}: {
+  view: ProjectView;
+  id: string;
+  name: string;
+  notes: unknown[];
+}): VNode {
+  return (
+    <>
+      <a href={view.visit.href(planPath(view.slug, id))}>{name}</a>{' '}
+      <small>{notes.filter(Boolean).join(', ')}</small>
+    </>
+  );
+}
+
+export function Result({ lang, progress }: { lang: Lang; progress: TargetProgress }): VNode {
+  const { target, filed, result, isCounted } = progress;
+  const w = inLang(projectWords, lang);
+  if (target.value === null) return <div>{target.wording}</div>;
+  const aim = numberText(target.value, lang);
+  const done = Math.max(0, result ?? 0);
+  return (
+    <div>
+      <strong>{numberText(result, lang)}</strong> {w.outOf(`${aim} ${target.wording}`)}{' '}
+      {isCounted && <small>{w.counted}</small>}
+      <Filed lang={lang} filed={filed && numberText(filed.value, lang)} now={aim} />
+      <RowBar
+        parts={[
+          { value: done, tone: 'dark' },
+          { value: Math.max(0, target.value - done), tone: 'rest' },
+        ]}
+      />
+    </div>
+  );
+}
+
+function Dates({ view: { visit, progress }, row }: { view: ProjectView; row: ActionProgress }): VNode {
+  const { action, filed, expectedEnd } = row;
+  const { lang } = visit;
+  const period = ({ start, end }: ActionProgress['action']): string =>
+    [start, end].map((date) => (date ? formatShortDate(date, lang) : '…')).join(' – ');
+  return (
+    <>
+      <Period plan={{ ...progress.current, years: progress.years }} action={action} />
+      <small>{period(action)}</small>{' '}
+      <Filed lang={lang} filed={filed && period(filed)} now={period(action)} />
+      {expectedEnd && expectedEnd !== action.end && (
+        <small>{`${newsWords.expectedEnd[lang]} ${formatShortDate(expectedEnd, lang)}`}</small>
+      )}
+    </>
+  );
+}
+
+export function ActionsTable({ view }: { readonly view: ProjectView }): VNode {
+  const { visit, progress, year } = view;
+  const { lang } = visit;
+  const w = inLang(projectWords, lang);
+  const sums = (row: ActionProgress): ProgressSums =>
+    progressSums({ ...progress, actions: [row], funders: [] }, year);
+  return (
+    <DataTable
+      caption={w.actions}
+      hideCaption
+      rows={progress.actions}
+      columns={[
+        {
+          head: w.action,
+          cell: ({ action, filed }) => (
+            <Name
+              view={view}
+              id={action.id}
+              name={action.title}
+              notes={[action.lead, progress.filed && !filed && w.added]}
+            />
+          ),
+        },
+        {
+          head: newsWords.state[lang],
+          cell: ({ state, action }) =>
+            (!action.isRunningCosts || state === 'dropped') && (
+              <span class="badge" data-tone={tones[state]}>
+                {actionStateNames[state][lang]}
+              </span>
+            ),
+        },
+        { head: w.dates, cell: (row) => <Dates view={view} row={row} /> },
+        { head: w.spent, num: true, cell: (row) => valueText(sums(row).spent, lang) },
+        {
+          head: w.planned,
+          num: true,
+          cell: (row) => <Planned view={view} filed={sums(row).filed} now={sums(row).planned} />,
+        },
+        {
+          head: w.result,
+          text: true,
+          cell: ({ targets }) =>
+            targets.map((one) => <Result key={one.target.id} lang={lang} progress={one} />),
+        },
+        {
+          head: w.lastNews,
+          text: true,
+          cell: ({ lastNews, silentDays }) => (
+            <>
+              {silentDays ? w.quiet(silentDays) : lastNews?.text}{' '}
+              {lastNews && <small>{formatPartialDate(lastNews.day, lang)}</small>}
+            </>
+          ),
+        },
+      ]}
+    />
+  );
+}
+
+function Payment({ view, row, sums }: { view: ProjectView; row: FunderProgress; sums: ProgressSums }): VNode {
+  const { lang } = view.visit;
+  const w = inLang(projectWords, lang);
+  const { due, received } = sums;
+  const badge = (tone: string, text: string): VNode => (
+    <span class="badge" data-tone={tone}>
+      {text}
+    </span>
+  );
+  if (row.isWithdrawn) return badge('blank', w.withdrew);
+  const isCovered = due.precision === 'exact' && due.amount > 0 && (received.amount ?? 0) >= due.amount;
+  if (row.line.state === 'paid' || isCovered) return badge('success', w.paid);
+  const isOver = view.year !== null && view.year < yearOf(view.progress.day);
+  if (received.amount) return badge(isOver ? 'error' : 'info', w.partlyPaid);
+  if (received.amount === 0 && due.amount) return badge(isOver ? 'error' : 'todo', w.awaited);
+  return badge(
+    'todo',
+    fundingStateNames[row.line.state][lang].replace(/^./, (first) => first.toUpperCase()),
+  );
+}
+
+/** A contribution in kind has its own row, and is in no total. */
+export function FundersTable({ view }: { readonly view: ProjectView }): VNode {
+  const { visit, progress, year } = view;
+  const { lang } = visit;
+  const w = inLang(projectWords, lang);
+  const rows = progress.funders.map((row) => {
+    const alone = { ...row, line: { ...row.line, kind: 'cash' as const } };
+    return { ...row, sums: progressSums({ ...progress, actions: [], funders: [alone] }, year) };
+  });
+  return (
+    <DataTable
+      caption={w.funders}
+      hideCaption
+      rows={rows.filter(({ line }) => year === null || line.kind === 'cash')}
+      columns={[
+        {
+          head: w.funder,
+          cell: ({ line, filed, awardId }) => (
+            <Name
+              view={view}
+              id={line.id}
+              name={line.funder}
+              notes={[
+                line.kind === 'in_kind' && w.inKind,
+                progress.filed && !filed && w.added,
+                awardId && w.fromFund,
+              ]}
+            />
+          ),
+        },
+        {
+          head: w.planned,
+          num: true,
+          cell: ({ sums }) => <Planned view={view} filed={sums.filedDue} now={sums.due} />,
+        },
+        { head: w.received, num: true, cell: ({ sums }) => valueText(sums.received, lang) },
+        { head: newsWords.state[lang], cell: (row) => <Payment view={view} row={row} sums={row.sums} /> },
+      ]}
+    />
+  );
+}
