@@ -1544,6 +1544,7 @@ CREATE TABLE register.own_column (
   removed_at timestamptz,
   same_in_english text,
   hidden boolean NOT NULL DEFAULT false,
+  imported boolean NOT NULL DEFAULT false,
   PRIMARY KEY (id),
   UNIQUE (territory_id, key),
   FOREIGN KEY (territory_id) REFERENCES people.organisation(id),

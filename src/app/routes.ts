@@ -14,6 +14,7 @@ import { ruleSetsUsing } from '#champions/public.ts';
 import { championsRoutes } from '#champions/routes.ts';
 import { championSection } from '#champions/showcase/membership.component.tsx';
 import { showcaseRoutes } from '#champions/showcase/routes.ts';
+import { championsOffer } from '#champions/starts/offer.page.tsx';
 import { startRoutes } from '#champions/starts/routes.ts';
 import { companyPage } from '#company/core/frame.component.tsx';
 import { companyRoutes } from '#company/routes.ts';
@@ -48,6 +49,7 @@ import { eyesOf } from '#label/candidature/candidatures/access.page.ts';
 import { listCandidatures } from '#label/candidature/candidatures/queries.ts';
 import { guarded } from '#label/candidature/candidatures/route-guards.page.ts';
 import { labelSignUps } from '#label/candidature/sign-up/actions.ts';
+import { draftsFollowPerimeter } from '#label/corrections/perimeter.page.ts';
 import { labelHandover } from '#label/examination/examination/handover.actions.ts';
 import { labelDeskKind } from '#label/overview/files-kind.page.ts';
 import { candidatureThread } from '#label/overview/thread.page.ts';
@@ -192,6 +194,7 @@ export function routesWith(
       ruleSetsUsing,
       historySources,
       latestCohortTitles,
+      { offers: [championsOffer], follow: draftsFollowPerimeter },
     ),
   ];
   const withMailings = [...declared, ...mailingRoutes(declared, mailingSources)];

@@ -37,5 +37,6 @@ export { worldSketch } from './observatory/charts/world-map.component.tsx';
 export { RoundsDownloads } from './observatory/dashboards/funding.component.tsx';
 export { observatoryAnswers } from './observatory/dashboards/observatory/answers.component.ts';
 export { FindingCard } from './observatory/findings/model/card.component.tsx';
+export type { FindingsOffer, FollowPerimeter } from './observatory/findings/offers.component.tsx';
 export { FillLayersLink, mayFillLayers } from './observatory/settings/layers.component.tsx';
 export { summariesPath } from './observatory/settings/summaries-path.rules.ts';

@@ -17,6 +17,9 @@ import type { FindCohorts } from './directory/directory/marks.rules.ts';
 import { directoryRoutes } from './directory/directory/routes.ts';
 import { downloadRoutes } from './directory/download/routes.ts';
 import { inboxRoutes } from './directory/inbox/routes.ts';
+import { layersOffer } from './directory/more-findings/layers.page.tsx';
+import { listsOffer } from './directory/more-findings/lists.page.tsx';
+import { perimeterOffer } from './directory/more-findings/perimeter.page.tsx';
 import type { HistorySources } from './directory/panel/panel.page.tsx';
 import { panelRoutes } from './directory/panel/routes.ts';
 import { contactsAndOthers } from './directory/persons/list.page.tsx';
@@ -39,6 +42,7 @@ import { benchmarkRoutes } from './observatory/benchmark/routes.ts';
 import { chartsRoutes } from './observatory/charts/routes.ts';
 import { allowingTiles } from './observatory/charts/tile-policy.page.ts';
 import { dashboardsRoutes } from './observatory/dashboards/routes.ts';
+import type { FindingsOffer, FollowPerimeter } from './observatory/findings/offers.component.tsx';
 import { findingRoutes } from './observatory/findings/routes.ts';
 import { openDataRoutes } from './observatory/open-data/routes.ts';
 import { reconciliationRoutes } from './observatory/reconciliation/routes.ts';
@@ -60,6 +64,10 @@ export function registerRoutes(
   findRuleSets: FindRuleSets = async () => [],
   historySources: HistorySources = [],
   findCohorts: FindCohorts = async () => new Map(),
+  findings: { readonly offers: readonly FindingsOffer[]; readonly follow: FollowPerimeter } = {
+    offers: [],
+    follow: async () => {},
+  },
 ): Route[] {
   return withActorChecks([
     ...editingRoutes(changeNotice).map(leadingToOwnPage),
@@ -70,7 +78,7 @@ export function registerRoutes(
     ...companyFactsRoutes,
     ...openDataRoutes,
     ...dashboardsRoutes,
-    ...findingRoutes,
+    ...findingRoutes([...findings.offers, layersOffer, perimeterOffer(findings.follow), listsOffer]),
     ...benchmarkRoutes,
     ...linksRoutes,
     ...importsRoutes,

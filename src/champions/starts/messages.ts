@@ -28,6 +28,9 @@ export const startWords = {
     en: (most: number) => `Tick between 1 and ${most} companies in the table.`,
   },
   next: { fr: 'Vérifier avant de publier', en: 'Check before publishing' },
+  proposed: { fr: 'Vos champions', en: 'Your champions' },
+  accept: { fr: 'Publier ces champions', en: 'Publish these champions' },
+  otherRanking: { fr: 'Choisir autrement', en: 'Choose another way' },
   byRanking: { fr: 'Partir d’un classement', en: 'Start from a ranking' },
   byRankingHint: {
     fr: 'Les premières entreprises par les fonds levés, les emplois ou la croissance.',

@@ -156,6 +156,7 @@ export const kinds: Phrases = {
   'menu.saved': ['a modifié un menu du site', 'changed one of the site’s menus'],
   'identity.saved': ['a enregistré l’identité du site', 'saved the site’s identity'],
   'import.file_kept': ['a conservé un fichier à importer', 'stored a file to import'],
+  'import.cited': ['a cité la source d’un import', 'cited the source of an import'],
   'import.judged': ['a prévisualisé un import', 'previewed an import'],
   'introduction.outcome_reported': [
     'a indiqué la suite d’une mise en relation',

@@ -143,7 +143,7 @@ export const nouns: Phrases = {
   label: ['un label', 'a label'],
   late_filing: ['un dépôt tardif', 'a late submission'],
   'legal-profile': ['le droit applicable à une assemblée', 'the law that applies to an assembly'],
-  layers: ['les familles technologiques déduites des mots-clés', 'the technology groups drawn from tags'],
+  layers: ['les types de produit déduits des mots-clés', 'the product types drawn from tags'],
   letter: ['une lettre de soutien', 'a letter of support'],
   letter_file: ['le PDF d’une lettre de soutien retirée', 'the PDF of a withdrawn letter of support'],
   letter_listing: ['l’affichage d’un soutien', 'whether a supporter is shown'],

@@ -39,9 +39,12 @@ export interface ChoicesFormProps {
   /** The target's own optional settings, which are folded, and the names of their text fields. */
   readonly settings?: (field: FieldState) => ComponentChildren;
   readonly textFields?: readonly string[];
+  /** Fields above the questions, and the names of those that take a text. */
+  readonly first?: (field: FieldState) => ComponentChildren;
+  readonly firstFields?: readonly string[];
   readonly preview?: ComponentChildren;
   /** The button that imports. Without it, the form asks for the preview. */
-  readonly confirm?: { readonly label: string; readonly isEmpty: boolean } | null;
+  readonly confirm?: { readonly label: string; readonly isEmpty: boolean; readonly note?: string } | null;
 }
 
 interface PartProps {
@@ -51,11 +54,11 @@ interface PartProps {
 }
 
 export function ChoicesForm(props: ChoicesFormProps & { readonly visit: Visit }): VNode {
-  const { visit, review, seen, sent, textFields = [] } = props;
+  const { visit, review, seen, sent, textFields = [], firstFields = [] } = props;
   const { sheets } = seen;
   const { lang } = visit;
   const w = inLang(choiceWords, lang);
-  const typed = ['filterColumn', 'filterValues', ...textFields].flatMap((name) =>
+  const typed = ['filterColumn', 'filterValues', ...textFields, ...firstFields].flatMap((name) =>
     sent?.values[name] === undefined ? [] : [[name, sent.text(name)]],
   );
   const faults = props.faults.map(({ field, sentence }) => ({ field, code: sentence[lang] }));
@@ -96,6 +99,7 @@ export function ChoicesForm(props: ChoicesFormProps & { readonly visit: Visit })
       {sheet.separator && (
         <SeparatorField lang={lang} used={sheet.separator} named={seen.format?.separator} />
       )}
+      {props.first?.({ state, sentences: {} })}
       <QuestionList {...part} sent={sent} />
       <SuggestionSummary lang={lang} review={review} />
       {props.preview}
@@ -110,7 +114,7 @@ export function ChoicesForm(props: ChoicesFormProps & { readonly visit: Visit })
           <RowFilter {...part} />
         </div>
       </details>
-      <Buttons lang={lang} confirm={props.confirm} />
+      <Buttons lang={lang} confirm={props.confirm} preview={props.preview} />
     </form>
   );
 }
@@ -269,7 +273,11 @@ function RowFilter({ lang, review: { choices }, state }: PartProps): VNode {
   );
 }
 
-function Buttons({ lang, confirm }: Pick<ChoicesFormProps, 'confirm'> & { readonly lang: Lang }): VNode {
+function Buttons({
+  lang,
+  confirm,
+  preview,
+}: Pick<ChoicesFormProps, 'confirm' | 'preview'> & { readonly lang: Lang }): VNode {
   const w = inLang(previewWords, lang);
   return (
     <div class="form-actions">
@@ -286,8 +294,9 @@ function Buttons({ lang, confirm }: Pick<ChoicesFormProps, 'confirm'> & { readon
         value="preview"
         data-kind={confirm ? 'secondary' : undefined}
       >
-        {confirm ? w.update : choiceWords.check[lang]}
+        {confirm && preview ? w.update : choiceWords.check[lang]}
       </button>
+      {confirm?.note && <p>{confirm.note}</p>}
     </div>
   );
 }

@@ -57,7 +57,7 @@ export function formatOf({ format, notes, sheets }: SheetsSeen): TextFormat {
 /** The rows of an import's file below the chosen header. Throws a `SheetFault` when there are too many. */
 export async function rowsOfFile(
   ctx: Ctx,
-  draft: ImportNow,
+  draft: Pick<ImportNow, 'seen' | 'fileSha256'>,
   target: ImportTarget,
   { sheet, headerLine }: Choices,
 ): Promise<ChosenRows> {

@@ -53,6 +53,9 @@ import { askDefaultKind } from './kinds/default-kind.rules.ts';
 import { askWhoCounts } from './kinds/questions.rules.ts';
 import { importCrumbs, importsPath, ownImport } from './layout.page.tsx';
 import { askLinkTargets, proposeLinks } from './links/questions.page.ts';
+import { applyAsPreviewed, previewAsks } from './national/apply.page.ts';
+import { nationalWords } from './national/messages.ts';
+import { looksNational, nationalParts, saveSentSource, sourceFields } from './national/source.page.tsx';
 import { finalColumns, withLeftOver, withPrivateColumns } from './new-columns.rules.ts';
 import { perimeterOffer } from './perimeter/offer.page.tsx';
 import { askPerimeter } from './perimeter/questions.rules.ts';
@@ -68,7 +71,7 @@ import { changeSeparator } from './upload.page.tsx';
 import { carriedAnswers } from './versions/answers.rules.ts';
 import { askReplaced } from './versions/question.page.ts';
 import { correctedList, replacesField } from './versions/replaced.rules.ts';
-import { askVisibility } from './visibility/questions.rules.ts';
+import { askTags, askVisibility } from './visibility/questions.rules.ts';
 import { citesPublicSource } from './visibility/rules.ts';
 import { privateTagsNotices, withEarlierTags } from './visibility/tags.page.tsx';
 
@@ -314,10 +317,13 @@ function answersOf(target: ImportTarget, form: Form): Choices['answers'] {
 
 /** POST: asks what is still open, or reads every row with these choices and shows the preview. Nothing enters the register. */
 export const postColumns: Screen = async (visit) => {
+  const form = await visit.form();
+  const sourceFaults = sourceFields.some((name) => name in form.values)
+    ? await saveSentSource(visit, await ownImport(visit), (name) => form.text(name))
+    : [];
   const draft = await ownDraft(visit);
   const { one, actors, earlier } = draft;
   if (one.seen.sheets.length === 0) return redirect(visit, `${importsPath}/${one.id}`);
-  const form = await visit.form();
   if (changesSeparator(form) && mayImport(one.state, 'judge')) return changeSeparator(visit, one, form);
   const named = form.text('contenu') || (hasColumns(form) ? actors.name : null);
   const target = await targetOf(visit, draft, named);
@@ -350,7 +356,7 @@ export const postColumns: Screen = async (visit) => {
   const review = await (skipsPage(form)
     ? postedReview(visit, draft, file, form)
     : reviewOf(visit, one, file, { form, earlier }));
-  const faults = [...faultsOf(review), ...(skipsPage(form) ? [] : unseenFaults(review))];
+  const faults = [...sourceFaults, ...faultsOf(review), ...(skipsPage(form) ? [] : unseenFaults(review))];
   if (faults.length > 0) return draw(visit, draft, review, { faults, sent: form });
   const refused = (sentence: Said): Promise<Response> =>
     draw(visit, draft, review, { faults: [{ field: null, sentence }], sent: form });
@@ -360,7 +366,10 @@ export const postColumns: Screen = async (visit) => {
   const preview = target === factsTarget ? previewFacts : judgeImport;
   redirectProgramsTo(visit, `${importsPath}/${one.id}`);
   const done = await preview(visit.ctx, visit.viewer, one.id, wanted, review.rows);
-  return done.ok ? redirect(visit, `${importsPath}/${one.id}`) : refused(importStepsWords.NO_LONGER_A_DRAFT);
+  if (!done.ok) return refused(importStepsWords.NO_LONGER_A_DRAFT);
+  const previewed = form.text('act') === 'import' && !skipsPage(form) && (await ownImport(visit));
+  if (previewed && !(await previewAsks(visit, previewed))) await applyAsPreviewed(visit, previewed);
+  return redirect(visit, `${importsPath}/${one.id}`);
 };
 
 /** The page of choices, as the answer to an upload that leaves questions open. */
@@ -392,7 +401,13 @@ async function draw(
   const otherQuery = new URLSearchParams({ contenu: other.name, feuille: view.sheet.name });
   if (view.choices.answers['confidential']) otherQuery.set('confidentiel', 'yes');
   const notes = privateAmountNotes(view);
+  const isNational = await looksNational(view);
+  // Its answer counts if the source that is given with it is public.
+  if (isNational) askTags(view);
   return choicesPage(visit, {
+    ...(isNational && (await nationalParts(visit, one, view))),
+    title: isNational ? nationalWords.page[lang] : undefined,
+    firstFields: sourceFields,
     kicker: `${i.number(one.number)}, ${one.source.title}`,
     crumbs: importCrumbs(visit, { path: `${importsPath}/${one.id}`, label: i.number(one.number) }),
     review: view,

@@ -108,8 +108,8 @@ async function drawImport(visit: Visit, one: ImportNow): Promise<Response> {
     body: (
       <>
         <SameFile visit={visit} before={before} />
-        {one.state === 'applied' && (await logoOffer(visit))}
         {await benchmarkNotice(visit, one)}
+        {one.state === 'applied' && (await logoOffer(visit))}
         {judged !== null && !one.holdsFacts && (await drawJudged(visit, one, judged))}
         <ImportSource visit={visit} one={one} />
         {one.state === 'applied' && (await undoSection(visit, one))}

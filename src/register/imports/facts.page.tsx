@@ -382,10 +382,10 @@ export const previewForm: ActScreens = actScreens({
     const failure = draft.state === 'applied' ? steps.undoFailed : steps.failed();
     const content = (
       <>
+        {draft.benchmark}
         {draft.plan && <FactsPublication lang={visit.lang} plan={draft.plan} upload={draft.upload} />}
         <FileLeftOut lang={visit.lang} one={draft.upload} choices={draft.choices} />
         {draft.changes}
-        {draft.benchmark}
         <Preview visit={visit} draft={draft} />
         <NotLocalRows visit={visit} rows={draft.leftOut.notLocal} />
       </>

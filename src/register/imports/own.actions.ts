@@ -105,7 +105,7 @@ export async function createOwn(
           label: field.label,
           type: field.type,
           choices: newChoices,
-          hidden: true,
+          imported: true,
           public: from.own?.isPublic === true,
         },
         author,

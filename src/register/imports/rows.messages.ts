@@ -370,7 +370,7 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
   },
   WEBSITE_UNREAD: { fr: 'site illisible, laissé de côté', en: 'invalid website, ignored' },
   KIND_UNKNOWN: { fr: 'type non reconnu', en: 'type not recognised' },
-  LAYER_UNKNOWN: { fr: 'famille technologique non reconnue', en: 'technology group not recognised' },
+  LAYER_UNKNOWN: { fr: 'type de produit non reconnu', en: 'product type not recognised' },
   DOMAIN_UNKNOWN: { fr: 'domaine non reconnu', en: 'sector not recognised' },
   SUMMARY_TOO_LONG: {
     fr: 'résumé de plus de 2 000 caractères, laissé de côté',

@@ -1,7 +1,7 @@
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
-import { assert, ok, present, type Result } from '#kit/base/result.ts';
+import { assert, ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -26,7 +26,7 @@ import {
   sourceOf,
   withOwnFile,
 } from '#register/actors/sources/rules.ts';
-import { sheetsOfFile, storeChoices, unpackedSheets } from './choices.actions.ts';
+import { clearPreview, sheetsOfFile, storeChoices, unpackedSheets } from './choices.actions.ts';
 import { findKeptFile, type ImportNow, type KeptFile } from './queries.ts';
 
 /**
@@ -98,7 +98,7 @@ export async function startImport(
     readonly once: string;
     readonly seen?: SheetsSeen;
     readonly format?: TextFormat;
-    /** Of the draft that this one replaces. */
+    /** Of an earlier import of the same file. */
     readonly choices?: Choices | null;
   },
 ): Promise<Result<string, StartRefusal>> {
@@ -133,6 +133,28 @@ export async function startImport(
       const { id: mandateId, organisationId: territoryId } = present(viewer.acting, 'it was allowed');
       if (given.choices) await storeChoices(tx, { id, territoryId }, given.choices, mandateId, at);
       return ok(id);
+    },
+  });
+}
+
+/** Replaces a draft's source. Its preview must then be made again. */
+export function citeSource(
+  ctx: Ctx,
+  { id }: ImportNow,
+  { title, publisher, url, published, licence }: ImportSource,
+): Promise<Result<null, 'NOT_A_DRAFT'>> {
+  return runAction<null, 'NOT_A_DRAFT'>(ctx, {
+    allowed: those(importPermissions, 'import.keep'),
+    once: null,
+    events: { event: 'import.cited', subject: `register/import/${id}` },
+    work: async (tx) => {
+      const { numAffectedRows } = await sql`update register.import set source_title = ${title},
+          source_publisher = ${publisher}, source_url = ${url}, source_published = ${published}, licence = ${licence},
+          sheet = null, header_line = null, columns = null, counts = null, difference = null
+        where id = ${id}::uuid and state = 'draft'`.execute(tx);
+      if (!numAffectedRows) return refuse('NOT_A_DRAFT');
+      await clearPreview(tx, id);
+      return ok(null);
     },
   });
 }

@@ -25,10 +25,11 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { givenSource, listSourceQuestions } from '#register/actors/sources/form.page.ts';
 import { importFaultWords, importWords } from '#register/actors/sources/messages.ts';
-import { formatOf, unpackedSheets } from './choices.actions.ts';
-import { draftChoices } from './choices.queries.ts';
+import { actorsTargetOf, formatOf, rowsOfFile, unpackedSheets } from './choices.actions.ts';
+import { proposeChoices } from './choices.rules.ts';
 import { FactsLayouts, FileNotes, SameFile } from './file-notes.component.tsx';
 import { importCrumbs, importsPath } from './layout.page.tsx';
+import { looksNational } from './national/source.page.tsx';
 import { perimeterOffer } from './perimeter/offer.page.tsx';
 import {
   draftOfFile,
@@ -90,7 +91,8 @@ const fileForm = declareForm<null, keyof typeof importFaultWords, ReadFile>({
       seen: seen.value,
       format,
     };
-    if (form.text('origin') !== 'own') return ok(read);
+    const origin = form.text('origin');
+    if (origin !== 'own' && !(origin === 'cited' && (await isNationalFile(visit, read)))) return ok(read);
     const begun = await startImport(ctx, viewer, {
       fileId: read.file.id,
       source: {},
@@ -110,6 +112,14 @@ const fileForm = declareForm<null, keyof typeof importFaultWords, ReadFile>({
   fileField: 'file',
 });
 
+/** The page of its questions then asks for its source. That page also says why rows cannot be read. */
+async function isNationalFile({ ctx }: Visit, { file, seen }: ReadFile): Promise<boolean> {
+  const target = await actorsTargetOf(ctx);
+  const { choices } = proposeChoices(target, seen.sheets);
+  const rows = await rowsOfFile(ctx, { seen, fileSha256: file.sha256 }, target, choices).catch(() => null);
+  return rows !== null && looksNational({ target, choices, rows });
+}
+
 export async function readSheets(
   file: IncomingFile,
   lang: Lang,
@@ -128,8 +138,6 @@ interface SourceStep {
   readonly file: KeptFile | null;
   readonly format: TextFormat;
   readonly sources: readonly EarlierSource[];
-  /** The id of the import that read this file without its source. */
-  readonly uncited?: string;
 }
 
 function organisationOf({ viewer }: Visit): string {
@@ -145,9 +153,9 @@ const sourceForm = declareForm<SourceStep, string, string>({
   load: async (visit) => {
     const form = await visit.form();
     const file = await findKeptFile(visit.ctx.db, organisationOf(visit), form.text('file'));
-    return { ...(await sourceStep(visit, file, sentFormat(form))), uncited: form.text('uncited') };
+    return sourceStep(visit, file, sentFormat(form));
   },
-  form: (visit, { file, format, sources, uncited }) => {
+  form: (visit, { file, format, sources }) => {
     const w = inLang(importWords, visit.lang);
     const choices = sources.map((one) => ({ value: one.importId, label: `${one.title} (${one.publisher})` }));
     const like: Question = {
@@ -163,7 +171,6 @@ const sourceForm = declareForm<SourceStep, string, string>({
       hidden: {
         ...progressField,
         file: file?.id ?? '',
-        ...(uncited && { uncited }),
         encoding: format.encoding ?? '',
         separator: format.separator ?? '',
       },
@@ -174,7 +181,7 @@ const sourceForm = declareForm<SourceStep, string, string>({
       data: { turbo: 'false' },
     };
   },
-  act: async ({ ctx, viewer, lang }, { file, format, sources, uncited = '' }, { form, once }) => {
+  act: async ({ ctx, viewer, lang }, { file, format, sources }, { form, once }) => {
     const like = sources.find((one) => one.importId === form.text('like'));
     const typed = givenSource(form);
     const source = {
@@ -186,11 +193,7 @@ const sourceForm = declareForm<SourceStep, string, string>({
     };
     await takeTurn(ctx, { bytes: file?.size ?? 0 });
     reportProgress(ctx, 'reading');
-    const earlier = await findImport(ctx.db, viewer.acting?.organisationId ?? '', uncited);
-    const draft = earlier?.state === 'draft' && earlier.fileSha256 === file?.sha256 ? earlier : undefined;
-    const read = draft && { seen: draft.seen, choices: await draftChoices(ctx.db, draft) };
-    const begun = await startImport(ctx, viewer, { fileId: file?.id ?? '', source, once, format, ...read });
-    if (begun.ok && draft) await abandonImport(ctx, viewer, draft.id);
+    const begun = await startImport(ctx, viewer, { fileId: file?.id ?? '', source, once, format });
     if (begun.ok) return begun;
     return refuse(
       ...begun.refusals.map((one) =>
@@ -229,9 +232,7 @@ export const showNewImport: Screen = async (visit) => {
   const { ctx, url } = visit;
   const one = await findImport(ctx.db, organisationOf(visit), url.searchParams.get('citer') ?? '');
   const file = one && (await fileOfImport(ctx.db, one));
-  return file
-    ? drawSource(visit, { ...(await sourceStep(visit, file, formatOf(one.seen))), uncited: one.id })
-    : drawUpload(visit);
+  return file ? drawSource(visit, await sourceStep(visit, file, formatOf(one.seen))) : drawUpload(visit);
 };
 
 const drawUpload = async (visit: Visit): Promise<Response> =>

@@ -200,7 +200,7 @@ const sameAsCells = 'It runs the action that saves cells';
 export const withoutMove: Record<string, string> = {
   'POST /acteurs/imports/nouveau': prepares,
   'POST /acteurs/imports/source': prepares,
-  'POST /acteurs/imports/:id/colonnes': prepares,
+  'POST /acteurs/imports/:id/colonnes': 'It prepares an import, or runs the action that applies one',
   'POST /acteurs/imports/:id/abandon': prepares,
   'POST /acteurs/faits-entreprises/import': prepares,
   'POST /acteurs/indicateurs/:code/retrait': 'It is refused while a figure stands',

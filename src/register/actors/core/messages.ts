@@ -27,7 +27,7 @@ export const listWords = {
   filterButton: { fr: 'Filtrer', en: 'Filter' },
   filters: { fr: 'Chercher et filtrer', en: 'Search and filter' },
   kind: { fr: 'Type d’organisation', en: 'Type of organisation' },
-  layer: { fr: 'Famille technologique', en: 'Technology group' },
+  layer: { fr: 'Type de produit', en: 'Product type' },
   domain: { fr: 'Domaine', en: 'Sector' },
   commune: { fr: 'Commune', en: 'Town' },
   inclusion: { fr: 'Motif d’inclusion', en: 'Reason for inclusion' },
@@ -113,8 +113,8 @@ export const listWords = {
     en: 'Latest known headcount and total funds raised in euros. Organisations without a published figure are left out.',
   },
   landscape: {
-    fr: 'Répartition par famille technologique',
-    en: 'Breakdown by technology group',
+    fr: 'Répartition par type de produit',
+    en: 'Breakdown by product type',
   },
   someone: { fr: 'une autre personne', en: 'somebody else' },
 } as const;
@@ -126,7 +126,10 @@ export const aboutWords = {
     fr: 'Périmètre de l’annuaire',
     en: 'Scope of the directory',
   },
-  taxonomy: { fr: 'Domaines, types et familles technologiques', en: 'Sectors, types and technology groups' },
+  taxonomy: {
+    fr: 'Domaines, types d’organisation et de produit',
+    en: 'Sectors, organisation and product types',
+  },
   activities: {
     fr: 'Les activités, par section de la NAF',
     en: 'Activities by NAF section (French classification)',

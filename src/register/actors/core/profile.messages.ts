@@ -13,7 +13,7 @@ export const profileWords = {
   },
   commune: { fr: 'Commune', en: 'Town' },
   insee: { fr: (code: string) => `code INSEE ${code}`, en: (code: string) => `INSEE code ${code}` },
-  layer: { fr: 'Famille technologique', en: 'Technology group' },
+  layer: { fr: 'Type de produit', en: 'Product type' },
   domains: { fr: 'Domaines', en: 'Sectors' },
   unchecked: { fr: 'non vérifié', en: 'not verified' },
   uncheckedWhy: {

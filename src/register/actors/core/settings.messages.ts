@@ -14,12 +14,12 @@ export const settingsWords = {
   leadFr: { fr: 'Introduction, en français', en: 'Introduction, in French' },
   leadEn: { fr: 'Introduction, en anglais', en: 'Introduction, in English' },
   headingFr: {
-    fr: 'Titre des familles technologiques, en français',
-    en: 'Heading of the technology groups, in French',
+    fr: 'Titre des types de produit, en français',
+    en: 'Heading of the product types, in French',
   },
   headingEn: {
-    fr: 'Titre des familles technologiques, en anglais',
-    en: 'Heading of the technology groups, in English',
+    fr: 'Titre des types de produit, en anglais',
+    en: 'Heading of the product types, in English',
   },
   notesFr: { fr: 'Notes de méthode, en français', en: 'Methodology notes, in French' },
   notesEn: { fr: 'Notes de méthode, en anglais', en: 'Methodology notes, in English' },

@@ -70,14 +70,15 @@ export interface NewColumn {
   /** The names of the choices. */
   readonly choices?: readonly string[];
   readonly public?: boolean;
-  readonly hidden?: boolean;
+  /** It is then hidden too. */
+  readonly imported?: boolean;
 }
 
 /** Adds an own column, last and private by default, in the caller's transaction. Returns its key. */
 export async function createColumn(
   tx: Tx,
   { territory }: Pick<Reader, 'territory'>,
-  { label, type, choices = [], public: isPublic = false, hidden = false }: NewColumn,
+  { label, type, choices = [], public: isPublic = false, imported = false }: NewColumn,
   { at }: Pick<FieldAuthor, 'at'>,
 ): Promise<Result<string, NameFault>> {
   await holdValues(tx);
@@ -85,10 +86,10 @@ export async function createColumn(
   const fault = nameFault(label, await actorFields(reader));
   if (fault) return refuse(fault);
   const { rows } = await sql<{ key: string }>`
-    insert into register.own_column (id, territory_id, key, name_fr, name_en, name_key, type, choices, public, hidden, position)
+    insert into register.own_column (id, territory_id, key, name_fr, name_en, name_key, type, choices, public, hidden, imported, position)
     select ${newId(at)}::uuid, ${territoryOf(reader)}, 'col_' || (count(*) + 1), ${label.fr}, ${label.en || label.fr},
-      ${headingKey(label.fr)}, ${type}, ${JSON.stringify(withChoices([], choices))}::jsonb, ${isPublic}::boolean, ${hidden}::boolean,
-      count(*) + 1
+      ${headingKey(label.fr)}, ${type}, ${JSON.stringify(withChoices([], choices))}::jsonb, ${isPublic}::boolean, ${imported}::boolean,
+      ${imported}::boolean, count(*) + 1
     from register.own_column where ${owned(reader)} returning key`.execute(tx);
   return ok(rows[0]?.key ?? '');
 }

@@ -111,7 +111,7 @@ export function ownField(column: Omit<OwnColumn, 'id' | 'removed'>): Field {
     own: true,
     public: column.public,
   });
-  return column.hidden ? { ...field, hidden: true } : field;
+  return column.hidden ? { ...field, hidden: true, isOutOfForms: column.imported && !column.public } : field;
 }
 
 /** A private column of the team's table whose values are stored elsewhere: a figure, a contact, a membership. */

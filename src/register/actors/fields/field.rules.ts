@@ -26,6 +26,8 @@ export interface Field extends BaseField {
   readonly own: boolean;
   /** An own column that the table shows only when asked. */
   readonly hidden?: boolean;
+  /** An import created it, and the team has neither shown nor published it. */
+  readonly isOutOfForms?: boolean;
   readonly editable: boolean;
   read(actor: Pick<StoredActor, 'values'> & Partial<StoredActor>): CellValue;
   /** What the table shows in place of a missing value, such as Sirene's bracket for a headcount. */
@@ -51,5 +53,6 @@ export interface OwnColumn {
   readonly choices: readonly OwnChoice[];
   readonly public: boolean;
   readonly hidden?: boolean;
+  readonly imported?: boolean;
   readonly removed: boolean;
 }

@@ -35,7 +35,7 @@ export async function ownColumns(ctx: Reader): Promise<OwnColumn[]> {
 
 function ownColumnsQuery(ctx: Reader): RawBuilder<OwnColumn> {
   return sql`select id, key, jsonb_build_object('fr', name_fr, 'en', name_en) as label, type, choices,
-      public, hidden, removed_at is not null as removed
+      public, hidden, imported, removed_at is not null as removed
     from register.own_column where ${owned(ctx)} order by position, key`;
 }
 

@@ -297,7 +297,7 @@ export const fieldHeadings: Readonly<Record<ImportField, readonly string[]>> = {
     'company domain name',
     'nom de domaine de l entreprise',
   ],
-  layer: ['couche', 'layer', 'famille technologique', 'technology group'],
+  layer: ['couche', 'layer', 'famille technologique', 'technology group', 'type de produit', 'product type'],
   domains: [
     'domaines',
     'domaine',

@@ -56,7 +56,7 @@ const declared = {
     apiNote: 'Latitude and longitude: "45.1885, 5.7245"',
   },
   layer: {
-    label: { fr: 'Famille technologique', en: 'Technology group' },
+    label: { fr: 'Type de produit', en: 'Product type' },
     type: 'choice',
     column: 'text',
     vocabulary: layers,

@@ -120,8 +120,8 @@ export const layerDefinitions: Readonly<Record<Layer, Said>> = {
     en: 'Products and services that apply technology to one industry: care, biotechnology, food, retail.',
   },
   transversal: {
-    fr: 'Services communs à toutes les familles technologiques : accompagnement, financement, lieux, formation, institutions.',
-    en: 'Services shared by all technology groups: support, funding, places, training, institutions.',
+    fr: 'Services communs à tous les types de produit : accompagnement, financement, lieux, formation, institutions.',
+    en: 'Services shared by all product types: support, funding, places, training, institutions.',
   },
 };
 

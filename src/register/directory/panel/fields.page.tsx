@@ -27,7 +27,7 @@ export function FieldsBlock({
 }: Props & { title: string; level: Level }): VNode | null {
   const { visit, stored, fields, isEditable } = props;
   const filled = fields.filter((field) => cellText(field, stored, visit.lang) !== '');
-  const empty = fields.filter((field) => isEditable && !filled.includes(field));
+  const empty = fields.filter((field) => isEditable && !field.isOutOfForms && !filled.includes(field));
   if (filled.length + empty.length === 0) return null;
   return (
     <Block id="record-fields" title={title} level={level}>

@@ -7,8 +7,8 @@ import { FillLayersLink } from '#register/observatory/settings/layers.component.
 
 const words = {
   hidden: {
-    fr: 'Les colonnes qu’un import ajoute sont masquées dans le tableau.',
-    en: 'The columns that an import adds are hidden in the table.',
+    fr: 'Les colonnes qu’un import ajoute sont conservées, mais masquées dans le tableau et les formulaires.',
+    en: 'The columns that an import adds are kept, but hidden in the table and the forms.',
   },
   choose: { fr: 'Choisir les colonnes affichées', en: 'Choose the columns shown' },
 } as const;

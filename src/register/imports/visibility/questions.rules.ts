@@ -168,9 +168,9 @@ function isEarlierTags({ index }: Pick<ColumnChoice, 'index'>, { answers }: Choi
   return answers[earlierTagsField]?.split(' ').includes(String(index)) ?? false;
 }
 
-function askTags({ choices, questions }: Review): void {
+export function askTags({ target, choices, questions }: Review): void {
   const columns = choices.columns.filter((one) => isNewTags(one) || isEarlierTags(one, choices));
-  if (columns.length === 0) return;
+  if (target === factsTarget || columns.length === 0) return;
   questions.ask({
     name: 'tags',
     label: words.tags,
@@ -185,7 +185,7 @@ function askTags({ choices, questions }: Review): void {
 
 export async function askVisibility(review: Review, isPublicSource: boolean): Promise<void> {
   if (review.target !== factsTarget) await askCompanies(review, isPublicSource);
-  if (review.target !== factsTarget && isPublicSource) askTags(review);
+  if (isPublicSource) askTags(review);
   if (!holdsAccounts(review)) return;
   review.questions.ask({
     name: 'accounts',

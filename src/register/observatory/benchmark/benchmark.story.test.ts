@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { importWords } from '#register/actors/sources/messages.ts';
 import { loadBenchmarkExample } from '#register/directory/example/benchmark.example.ts';
 import { selectedFigureWords } from '#register/team-table/table/visibility/figures.messages.ts';
 import { checkColumns, someSource } from '../../../../test/harness/import-steps.ts';
@@ -117,13 +116,12 @@ onPeople(
   async (world) => {
     const lead = await leadInGrenoble(world);
     const asked = await lead.follow(await previewed(lead, nationalList(), 'liste.csv'), comparisonWords.cite);
-    const form = asked.form(importWords.goOn);
-    const columns = await lead.navigate(form.action, new URLSearchParams({ ...form.fields, ...someSource }));
-    const [before, carried] = await storedRows(world, 'register.import_choice');
-    assert.deepEqual(carried?.['choices'], before?.['choices']);
-    await applied(lead, await checkColumns(lead, columns));
+    const source = Object.fromEntries(
+      Object.entries(someSource).map(([key, text]) => [`source-${key}`, text]),
+    );
+    await applied(lead, await checkColumns(lead, asked, source));
     const states = (await storedRows(world, 'register.import')).map((one) => one['state']);
-    assert.deepEqual(states.sort(), ['abandoned', 'applied']);
+    assert.deepEqual(states.sort(), ['applied']);
     assert.equal((await findings(world)).get('rank-density')?.isPublishable, true);
   },
 );

@@ -46,7 +46,7 @@ const supportKinds = {
 export const groupNames = {
   companies: { fr: 'Entreprises', en: 'Companies' },
   noLayer: { fr: 'Autres entreprises', en: 'Other companies' },
-  support: { fr: 'Qui les entoure', en: 'Around them' },
+  support: { fr: 'Recherche et soutien', en: 'Research and support' },
   others: { fr: 'Autres', en: 'Others' },
 } as const;
 

@@ -22,8 +22,8 @@ export const lookingWords = {
     en: 'The number of listed organisations in each town.',
   },
   landscapeLead: {
-    fr: (heading: string) => `${heading} : les organisations par domaine et par famille technologique.`,
-    en: (heading: string) => `${heading}: organisations by sector and technology group.`,
+    fr: (heading: string) => `${heading} : les organisations par domaine et par type de produit.`,
+    en: (heading: string) => `${heading}: organisations by sector and product type.`,
   },
   graphLead: {
     fr: 'Qui travaille avec qui, autour des organisations qui ont le plus de liens.',
@@ -194,8 +194,8 @@ export const landscapeWords = {
     en: (count: number) => `${counted(count, 'en', 'organisation')}, from hardware to applications`,
   },
   caption: {
-    fr: 'Organisations par famille technologique et par domaine',
-    en: 'Organisations by technology group and sector',
+    fr: 'Organisations par type de produit et par domaine',
+    en: 'Organisations by product type and sector',
   },
   closed: { fr: ' (fermée)', en: ' (closed)' },
   withClosed: { fr: 'Les organisations fermées sont comptées.', en: 'Closed organisations are counted.' },
@@ -213,10 +213,10 @@ export const landscapeWords = {
     en: 'A company with several sectors appears in only one.',
   },
   unknownLayer: {
-    fr: 'La famille technologique des « Autres entreprises » n’est pas connue.',
-    en: 'The technology group of “Other companies” is not known.',
+    fr: 'Le type de produit des « Autres entreprises » n’est pas connu.',
+    en: 'The product type of “Other companies” is not known.',
   },
-  band: { fr: 'Famille', en: 'Group' },
+  band: { fr: 'Type de produit', en: 'Product type' },
   box: { fr: 'Domaine ou type', en: 'Sector or type' },
   count: { fr: 'Organisations', en: 'Organisations' },
   total: { fr: 'Total', en: 'Total' },

@@ -106,7 +106,7 @@ export const dashboardWords = {
   creationsColumn: { fr: 'Créées', en: 'Created' },
   activesColumn: { fr: 'En activité', en: 'Active' },
   byKind: { fr: 'Par type', en: 'By type' },
-  byLayer: { fr: 'Par famille technologique', en: 'By technology group' },
+  byLayer: { fr: 'Par type de produit', en: 'By product type' },
   byDomain: { fr: 'Par domaine', en: 'By sector' },
   byEpci: { fr: 'Par intercommunalité', en: 'By group of towns' },
   byCommune: { fr: 'Par commune', en: 'By town' },

@@ -13,6 +13,7 @@ import { bestThree, isShownTo, type KeptFinding, pictureFilePath, publicFindingP
 import { findingWords, withdrawalText } from './messages.ts';
 import { FindingCard } from './model/card.component.tsx';
 import { type Finding, isWeakness, sentenceOf } from './model/finding.rules.ts';
+import { drawOffers, type FindingsOffer } from './offers.component.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -126,7 +127,11 @@ function NoSpeciality({ visit, hasList }: { readonly visit: Visit; readonly hasL
   );
 }
 
-export async function drawFindings(visit: Visit, all: TeamFindings): Promise<Response> {
+export async function drawFindings(
+  visit: Visit,
+  all: TeamFindings,
+  offers: readonly FindingsOffer[],
+): Promise<Response> {
   const w = inLang(findingWords, visit.lang);
   const { kept, proposals } = all;
   const best = kept.length === 0 ? bestThree(proposals) : [];
@@ -156,6 +161,7 @@ export async function drawFindings(visit: Visit, all: TeamFindings): Promise<Res
         <Group id="retenus" title={w.kept} cards={keptCards(false)}>
           <p class="muted">{w.keptHint}</p>
         </Group>
+        {await drawOffers(visit, offers)}
         <Group id="proposes" title={w.proposed} cards={proposedCards(false)}>
           {best.length === 3 && (
             <keepForm.Form

@@ -19,7 +19,7 @@ onPeople('the layers have a heading that the team can change', async (world) => 
   await saveForm(lead, '/acteurs/algolab/modifier', { layer: 'software' });
   for (const path of pages) {
     const { text } = await lead.get(path);
-    assert.match(text, /Répartition par famille technologique/, path);
+    assert.match(text, /Répartition par type de produit/, path);
     assert.doesNotMatch(text, /Du matériel au logiciel/, path);
   }
   await saveForm(lead, '/territoire/registre', { headingFr: 'De la mer aux données' });

@@ -2,16 +2,19 @@ import { counted } from '#kit/base/grammar.ts';
 
 /** What the page of the taxonomy says. */
 export const taxonomyWords = {
-  title: { fr: 'Domaines, types et familles technologiques', en: 'Sectors, types and technology groups' },
+  title: {
+    fr: 'Domaines, types d’organisation et de produit',
+    en: 'Sectors, organisation and product types',
+  },
   lead: {
     fr: (heading: string) =>
       `${heading} : les catégories utilisées et le nombre d’organisations dans chacune.`,
     en: (heading: string) => `${heading}: the categories used and the number of organisations in each.`,
   },
-  layers: { fr: 'Les familles technologiques', en: 'Technology groups' },
+  layers: { fr: 'Les types de produit', en: 'Product types' },
   layersWhy: {
-    fr: 'Une organisation appartient à une seule famille technologique. Certaines n’ont pas de famille technologique connue.',
-    en: 'An organisation belongs to one technology group only. For some, the technology group is not known.',
+    fr: 'Une organisation a un seul type de produit. Certaines n’ont pas de type de produit connu.',
+    en: 'An organisation has one product type only. For some, the product type is not known.',
   },
   domains: { fr: 'Les domaines', en: 'Sectors' },
   domainsWhy: {

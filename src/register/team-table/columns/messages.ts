@@ -42,8 +42,8 @@ export const columnWords = {
   },
   shownTitle: { fr: 'Colonnes affichées dans le tableau', en: 'Columns shown in the table' },
   shownLead: {
-    fr: 'Le tableau s’ouvre avec les colonnes cochées, pour toute l’équipe. Les autres, comme celles qu’un import a créées, restent dans son menu « Colonnes », la recherche et les exports.',
-    en: 'The table opens with the ticked columns, for the whole team. The others, such as those that an import created, stay in its “Columns” menu, the search and the exports.',
+    fr: 'Le tableau s’ouvre avec les colonnes cochées, pour toute l’équipe. Les autres restent dans son menu « Colonnes », la recherche et les exports. Une colonne créée par un import n’entre dans les formulaires qu’une fois cochée.',
+    en: 'The table opens with the ticked columns, for the whole team. The others stay in its “Columns” menu, the search and the exports. A column that an import created is in the forms only once it is ticked.',
   },
   chooseShown: { fr: 'Afficher ou masquer', en: 'Show or hide' },
   inTable: { fr: 'Dans le tableau', en: 'In the table' },

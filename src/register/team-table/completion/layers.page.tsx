@@ -11,36 +11,54 @@ import { completionPath } from '#register/actors/core/table-selection.rules.ts';
 import { applyLayers, withdrawLayers } from '#register/observatory/settings/layers.actions.ts';
 import { mayFillLayers } from '#register/observatory/settings/layers.component.tsx';
 import { layerRefusals, layerWords } from '#register/observatory/settings/layers.messages.ts';
-import { inferredValues, type LayerProposals } from '#register/observatory/settings/layers.queries.ts';
+import {
+  type InferredValue,
+  inferredValues,
+  type LayerProposals,
+} from '#register/observatory/settings/layers.queries.ts';
 
-function layerForm(path: string, name: 'apply' | 'withdraw', act: typeof applyLayers): DeclaredForm<string> {
+export function layerForm(
+  path: string,
+  name: 'apply' | 'withdraw',
+  act: typeof applyLayers,
+  back: string = completionPath,
+): DeclaredForm<string> {
   return fieldForm({
     load: (visit: Visit) => found(mayFillLayers(visit) ? visit.ctx.territory : null).id,
     fields: {},
     form: ({ lang }) => ({
-      path: `${completionPath}/${path}`,
+      path,
+      hidden: { act: name },
       button: { label: layerWords[name][lang], kind: 'secondary' },
     }),
     act: ({ ctx, viewer }, _, { key }) => act({ ctx, viewer, key }),
     refusals: layerRefusals,
-    back: () => completionPath,
+    back: () => back,
   });
 }
 
-export const layerAcceptance: DeclaredForm<string> = layerForm('familles', 'apply', applyLayers);
+export const layerAcceptance: DeclaredForm<string> = layerForm(
+  `${completionPath}/familles`,
+  'apply',
+  applyLayers,
+);
 export const layerWithdrawal: DeclaredForm<string> = layerForm(
-  'familles/retrait',
+  `${completionPath}/familles/retrait`,
   'withdraw',
   withdrawLayers,
 );
+
+export function waitingLayers(proposals: LayerProposals, inferred: readonly InferredValue[]): number {
+  const held = new Map(inferred.map(({ actorId, layer }) => [actorId, layer]));
+  return [...proposals].filter(([id, layer]) => layer !== null && layer !== held.get(id)).length;
+}
 
 export async function layerOffer(visit: Visit, proposals: LayerProposals): Promise<VNode | null> {
   if (!mayFillLayers(visit)) return null;
   const { ctx, lang } = visit;
   const w = inLang(layerWords, lang);
   const inferred = (await inferredValues(ctx)).filter((one) => one.isListed);
-  const held = new Map(inferred.map(({ actorId, layer }) => [actorId, layer]));
-  const waiting = [...proposals].filter(([id, layer]) => layer !== null && layer !== held.get(id)).length;
+  const waiting = waitingLayers(proposals, inferred);
   const doubtful = inferred.filter(({ actorId }) => proposals.get(actorId) === null).length;
   const sentences = [
     waiting > 0 && w.proposed(waiting),

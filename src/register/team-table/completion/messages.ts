@@ -5,8 +5,8 @@ export const completionWords = {
     en: 'Champions come first, then those with the most funds raised and jobs.',
   },
   lead: {
-    fr: 'Un champ laissé vide ne change rien. Enregistrer accepte les familles affichées.',
-    en: 'A field left empty changes nothing. Saving accepts the groups that are shown.',
+    fr: 'Un champ laissé vide ne change rien. Enregistrer accepte les types de produit affichés.',
+    en: 'A field left empty changes nothing. Saving accepts the product types that are shown.',
   },
   back: { fr: 'Retour', en: 'Back' },
   filledMeanwhile: {
@@ -21,10 +21,10 @@ export const completionWords = {
   description: { fr: 'Présentation', en: 'Description' },
   inFrench: { fr: 'En français :', en: 'In French:' },
   inEnglish: { fr: 'En anglais :', en: 'In English:' },
-  layer: { fr: 'Famille', en: 'Group' },
-  noLayer: { fr: 'Non connue', en: 'Not known' },
-  proposed: { fr: 'Proposée', en: 'Proposed' },
-  inferred: { fr: (name: string) => `Déduite : ${name}`, en: (name: string) => `Filled in: ${name}` },
+  layer: { fr: 'Type de produit', en: 'Product type' },
+  noLayer: { fr: 'Non connu', en: 'Not known' },
+  proposed: { fr: 'Proposé', en: 'Proposed' },
+  inferred: { fr: (name: string) => `Déduit : ${name}`, en: (name: string) => `Filled in: ${name}` },
   raised: {
     fr: (year: number) => `Fonds levés en ${year} (€)`,
     en: (year: number) => `Funds raised in ${year} (€)`,

@@ -41,7 +41,7 @@ async function loadActor(visit: Visit): Promise<EditableActor> {
 const pageOf = memoize((actor: EditableActor, lang: Lang): ActPage => {
   const w = inLang(editWords, lang);
   const { profile } = actor;
-  const own = actor.fields.filter(isWrittenByField);
+  const own = actor.fields.filter((field) => isWrittenByField(field) && !field.isOutOfForms);
   const ticked = own.filter((field) => field.many).map((field) => field.key);
   const distinct: Question = { kind: 'tick', name: 'distinct', label: w.distinct, optional: true };
   const values = {
@@ -113,7 +113,10 @@ function factQuestions({ fields, domains, domainNames }: EditableActor, lang: La
     .map((field) => field.key);
   const postcode = importFieldNames.postcode[lang];
   return [
-    ...ask([...mainKeys, ...fields.filter((field) => field.own).map((field) => field.key)]),
+    ...ask([
+      ...mainKeys,
+      ...fields.filter((field) => field.own && !field.isOutOfForms).map((field) => field.key),
+    ]),
     folded(
       'domains',
       importFieldNames.domains[lang],

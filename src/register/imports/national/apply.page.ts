@@ -1,0 +1,30 @@
+// Applies a draft whose preview nobody has opened.
+import { civilDay } from '#kit/dates/instant.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { applyImport } from '../apply.actions.ts';
+import { previewOf } from '../detail-forms.page.ts';
+import { hasDues } from '../dues/actions.ts';
+import { applyFactsImport } from '../facts.actions.ts';
+import { plannedImport } from '../facts.queries.ts';
+import type { ImportNow } from '../queries.ts';
+
+/** Whether the preview has errors, or a question about what would be written. Rows set aside are named on the result. */
+export async function previewAsks(visit: Visit, one: ImportNow): Promise<boolean> {
+  if (one.holdsFacts) {
+    const draft = await plannedImport(visit.ctx, one.id, civilDay(visit.ctx.now()));
+    const { besideTotals = [], dropped = [] } = draft?.plan ?? {};
+    return [besideTotals, dropped, draft?.leftOut.errors].some((some) => some?.length);
+  }
+  const { doubtful, asked } = await previewOf(visit, one);
+  return hasDues(one) || (one.judged?.counts.refused ?? 0) + doubtful.total + asked.length > 0;
+}
+
+/** The preview's questions stay unanswered. If it is refused, the import is still a draft. */
+export async function applyAsPreviewed({ ctx, viewer }: Visit, one: ImportNow): Promise<boolean> {
+  const { id } = one;
+  const difference = one.judged?.difference ?? '';
+  const done = one.holdsFacts
+    ? await applyFactsImport(ctx, viewer, id, difference, [], '')
+    : await applyImport(ctx, viewer, { id, difference, accepted: new Set(), once: `import ${id}` });
+  return done.ok;
+}
