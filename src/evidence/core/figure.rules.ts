@@ -63,6 +63,8 @@ export interface Figure {
   readonly replacedBy: string | null;
   /** The code of what was counted, for a figure that Totem calculated. */
   readonly definition?: string;
+  /** The codes of the places to which that calculation was limited. */
+  readonly places?: readonly string[];
   /** The reason, once it is withdrawn. */
   readonly withdrawn?: string;
 }

@@ -11,7 +11,7 @@ import { exactValue } from '../blocks/value.ts';
 import { blockPart, type DesignedDocument, inRows, numberedNotes } from './designed-document.ts';
 import { renderDocx } from './docx.ts';
 import { renderPdf } from './pdf.ts';
-import { richTextBlocks } from './rich-text-blocks.ts';
+import { richTextBlocks, splitTable } from './rich-text-blocks.ts';
 
 const head = { logo: null, above: '', name: 'Armor', address: '', contact: '', footer: '' };
 
@@ -43,6 +43,22 @@ test('a caption stays with its table and a signature with its letter, and a head
     [],
   );
   assert.ok(pagesWith('Phases') > 1);
+});
+
+test('a wide typed table is split in readable type, and each part repeats its first column and merged cells', () => {
+  const months = Array.from({ length: 12 }, (_, at) => `Investissement${at}`);
+  const source = `| Poste | Dépenses ${'| << '.repeat(11)}|\n| Halle | ${months.join(' | ')} |`;
+  const parts = splitTable(richTextBlocks(source, assert.fail)[0]);
+  const row = ({ cells }, y) => cells.filter((cell) => cell.y === y).map(({ runs }) => runs[0].text);
+  assert.deepEqual(
+    parts.flatMap((part) => row(part, 1).slice(1)),
+    months,
+  );
+  for (const part of parts) {
+    assert.ok(part.fontSize >= 8.5);
+    assert.deepEqual([...row(part, 0), row(part, 1)[0]], ['Poste', 'Dépenses', 'Halle']);
+    assert.equal(part.cells[1].colspan, part.widths.length - 1);
+  }
 });
 
 const jpeg = await sharp({ create: { width: 80, height: 50, channels: 3, background: '#888' } })

@@ -19,7 +19,7 @@ import {
 import { PressFell, type PressJob, press } from './pdf-press.ts';
 import { breakable, type Care, type SetText, type settable } from './pdf-text.ts';
 import { printedText } from './printed-text.ts';
-import { laidOut } from './rich-text-blocks.ts';
+import { laidOut, splitTable } from './rich-text-blocks.ts';
 import { linkedPicture } from './written-data.ts';
 
 /** What every template reads. */
@@ -75,14 +75,22 @@ function designedData(document: DesignedDocument, setting: Setting): object {
     appendices,
   } = document;
   const { set } = setting;
+  // A DOCX keeps a typed table whole, since it can be imported again.
+  const partsData = (parts: readonly DocumentPart[]): object =>
+    blocksData(
+      laidOut(parts).flatMap((part): DocumentPart[] =>
+        part.kind === 'writtenTable' ? splitTable(part) : [part],
+      ),
+      setting,
+    );
   return {
     coverText: set(coverText),
     coverPicture: coverPicture && linkedPicture(coverPicture, set),
     coverQr: coverLink && qrCode(coverLink),
     contentsDepth,
     meta: document.meta.map(({ label, value }) => set(labelled(label, value, lang), 36)),
-    opening: blocksData(laidOut(opening), setting),
-    blocks: blocksData(laidOut(document.blocks), setting),
+    opening: partsData(opening),
+    blocks: partsData(document.blocks),
     appendices: appendices && appendicesData(appendices, set),
   };
 }

@@ -18,6 +18,11 @@ import type { PdfBlock } from './pdf-document.ts';
 
 type PrintedPicture = Omit<RowPicture, 'width'> & PicturePlace & { readonly height: number };
 
+// In points.
+const typedFontSize = 10;
+const ruledFontSize = 9.5;
+const readableFontSize = 8.5;
+
 export function richTextBlocks(text: string, embedded: (embed: Embed) => DocumentPart): DocumentPart[] {
   const parts = richParts(text);
   const highest = highestHeadingOf(parts);
@@ -57,31 +62,33 @@ function ruledTable({ head, rows, isNumeric }: TextTable): WrittenTable {
     }),
   );
   const totalRows = all.flatMap(({ isTotal }, y) => (isTotal ? y : []));
-  return { ...sizedTable(cells, head.length > 0 ? 1 : 0, 9.5), isRuled: true, totalRows };
+  return { ...sizedTable(cells, head.length > 0 ? 1 : 0, ruledFontSize), isRuled: true, totalRows };
 }
-
-const readableFontSize = 8.5;
 
 /** A table that would need smaller type is split between its columns. Each part repeats the first. */
-export function ruledTables(table: TextTable): WrittenTable[] {
-  const whole = ruledTable(table);
-  const count = table.isNumeric.length;
-  if (whole.fontSize >= readableFontSize || count <= 2) return [whole];
-  const part = (from: number, to: number): TextTable => {
-    const columns = <Cell>(cells: readonly Cell[]): Cell[] => [
-      ...cells.slice(0, 1),
-      ...cells.slice(from, to),
-    ];
-    const rows = table.rows.map((row) => ({ ...row, cells: columns(row.cells) }));
-    return { head: columns(table.head), rows, isNumeric: columns(table.isNumeric) };
+export function splitTable(table: WrittenTable): WrittenTable[] {
+  const count = table.widths.length;
+  if (table.fontSize >= readableFontSize || count <= 2) return [table];
+  const part = (from: number, to: number): WrittenTable => {
+    const kept = [0, ...Array.from({ length: to - from }, (_, at) => from + at)];
+    const cells = table.cells.flatMap((cell) => {
+      const isCovered = (column: number): boolean => column >= cell.x && column < cell.x + cell.colspan;
+      const colspan = kept.filter(isCovered).length;
+      return colspan > 0 ? { ...cell, x: kept.findIndex(isCovered), colspan } : [];
+    });
+    const { widths, fontSize } = sizedTable(
+      cells,
+      table.headerRows,
+      table.isRuled ? ruledFontSize : typedFontSize,
+    );
+    return withShortHeader({ ...table, cells, widths, fontSize, ...(from > 1 && { caption: '' }) });
   };
   const middle = Math.ceil((count + 1) / 2);
-  return [...ruledTables(part(1, middle)), ...ruledTables(part(middle, count))];
+  return [...splitTable(part(1, middle)), ...splitTable(part(middle, count))];
 }
 
-/** In points. */
-export function printedFontSize(table: RichTable): number {
-  return writtenTable(table).fontSize;
+export function ruledTables(table: TextTable): WrittenTable[] {
+  return splitTable(ruledTable(table));
 }
 
 /** How many characters fit across the page at a size of one point. */
@@ -95,7 +102,7 @@ function writtenTable(table: RichTable): WrittenTable {
   const cells = alignedCells(table).flatMap((row, y) =>
     row.map(({ text, column, ...cell }): WrittenCell => ({ ...cell, x: column, y, runs: inlineRuns(text) })),
   );
-  return sizedTable(cells, headerRows(table), 10);
+  return sizedTable(cells, headerRows(table), typedFontSize);
 }
 
 /** Each column gets room for its longest word, and what is left goes to the longer texts. */

@@ -141,11 +141,25 @@ function measure(unit: 'share' | 'count' | 'people' | 'time' | 'yes', fr: string
   return { unit, name: { fr, en } };
 }
 
+/** What a question may be about, with the start of the ids of the data blocks that suit it. */
+export const blockTopics = {
+  strengths: ['finding-', 'figures', 'champions'],
+  ecosystem: ['finding-speciality-', 'finding-chain', 'finding-cooperation-', 'landscape', 'map', 'links'],
+  growth: ['finding-growth-', 'finding-champions-', 'origins', 'outcomes-', 'funding'],
+  community: ['community'],
+  project: ['plan-timeline', 'plan-actions', 'plan-targets'],
+  team: ['plan-team', 'plan-board'],
+  budget: ['plan-budget', 'plan-funders', 'plan-team'],
+  building: ['plan-place'],
+} as const;
+export type BlockTopic = keyof typeof blockTopics;
+
 /** One thing the team writes. `key` is its address: `/candidatures/:slug/dossier/questions/:key`. */
 export interface CallQuestion {
   readonly key: string;
   readonly ask: Said;
   readonly why: Said;
+  readonly blocks?: BlockTopic | null | undefined;
   readonly sources: readonly SourceRef[];
 }
 

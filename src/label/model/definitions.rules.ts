@@ -78,7 +78,7 @@ export function definitionOf({ definition, id, source }: DepositFigure, count: C
   return count && isCount ? wholeDefinitions[count].filed : null;
 }
 
-/** The codes of the places to which a count was limited. Its perimeter names each as « Sète (34301) ». */
-function countedPlaces({ perimeter }: DepositFigure): string[] {
-  return perimeter.fr.match(/(?<=\()\d[\dAB]{1,8}(?=\))/g) ?? [];
+/** A count of release 0.11 or earlier, or from another site, has its places only in its perimeter: « Sète (34301) ». */
+function countedPlaces({ places, perimeter }: DepositFigure): string[] {
+  return [...(places ?? perimeter.fr.match(/(?<=\()\d[\dAB]{1,8}(?=\))/g) ?? [])];
 }

@@ -86,6 +86,8 @@ export interface DepositFigure {
   readonly mark: Mark;
   /** The code of what was counted, for a figure taken from the directory. */
   readonly definition?: string;
+  /** The codes of the places to which that count was limited. */
+  readonly places?: readonly string[];
   /** A count that is a floor, and says « au moins ». Versions filed before release 0.9 lack it, and keep their « plus de ». */
   readonly isMinimum?: true;
   /** The remark of a figure that was entered for this dossier. */

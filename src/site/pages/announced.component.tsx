@@ -1,19 +1,25 @@
 import type { VNode } from 'preact';
 import type { Visit } from '#kit/http/visit.ts';
-import { Notice } from '#kit/ui/notice.tsx';
 import { PlanView } from '#label/parts.tsx';
 import { openAnnouncements } from '#label/public.ts';
+import { highlightWords } from './highlights.messages.ts';
 
-/** Leads from the home page to the territory's announced candidatures, until they are filed. */
+/** The territory's published candidatures open its home page, until their decision. */
 export async function announcedLinks({ ctx, lang, href }: Visit): Promise<VNode[]> {
   const announced = ctx.territory ? await openAnnouncements(ctx, ctx.territory.id) : [];
   return announced.map(({ slug, content }) => (
-    <Notice key={slug} kind="info">
-      <p class="notice-title">
-        <a href={href(`/candidatures/${slug}`)}>{content.title[lang]}</a>
-      </p>
+    <section
+      key={slug}
+      class="page-section home-section"
+      data-kind="candidature"
+      aria-labelledby={`candidature-${slug}`}
+    >
+      <header>
+        <h2 id={`candidature-${slug}`}>{content.title[lang]}</h2>
+        <a href={href(`/candidatures/${slug}`)}>{highlightWords.candidature[lang]}</a>
+      </header>
       <p>{content.pitch[lang] || content.pitch.fr}</p>
       {content.plan && <PlanView plan={content.plan} lang={lang} names={['timeline']} />}
-    </Notice>
+    </section>
   ));
 }

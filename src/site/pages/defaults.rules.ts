@@ -10,6 +10,8 @@ export interface SiteFacts {
   /** The town after which people would name the territory. */
   readonly town?: string | null;
   readonly runs: readonly Activity[];
+  /** Whether the team has kept a finding that is public. */
+  readonly hasFindings?: boolean;
   readonly contacts?: Contacts | null | undefined;
 }
 
@@ -116,7 +118,7 @@ function territoryTitle(name: string | null): Said {
 
 /** What each page says until somebody edits it. */
 export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageContent>> = {
-  home: ({ name, runs }) => ({
+  home: ({ name, runs, hasFindings }) => ({
     heading: {
       ...openings[runs[0] ?? 'territory'],
       title:
@@ -128,7 +130,7 @@ export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageCo
           : undefined,
       illustration: 'waves',
     },
-    sections: homeSections(runs),
+    sections: [...(hasFindings ? automatic('findings') : []), ...homeSections(runs)],
   }),
   territory: ({ name, town }) => ({
     heading: {

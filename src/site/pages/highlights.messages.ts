@@ -5,6 +5,7 @@ export const highlightWords = {
   chooseFindings: { fr: 'Choisir les constats', en: 'Choose the findings' },
   share: { fr: 'Partager', en: 'Share' },
   chain: { fr: 'Qui fait quoi', en: 'Who does what' },
+  candidature: { fr: 'Découvrir la candidature', en: 'Discover the application' },
   landscape: { fr: 'Voir le paysage', en: 'See the landscape' },
   notes: { fr: 'Définitions et sources', en: 'Definitions and sources' },
   largestRounds: { fr: 'Les plus grandes levées', en: 'Largest rounds' },

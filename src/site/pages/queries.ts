@@ -4,7 +4,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { type PlainParts, plainParts } from '#kit/db/plain-texts.ts';
 import { asMarkdown } from '#kit/formats/plain-text.ts';
 import { listOrganisations } from '#people/public.ts';
-import { mainTown } from '#register/public.ts';
+import { keptFindings, mainTown } from '#register/public.ts';
 import { type PageContent, type PageName, placeOf } from '../core/page.rules.ts';
 import { identityOf, isRoot, ownedBySite, siteState } from '../core/site.queries.ts';
 import type { SiteTables } from '../core/tables.ts';
@@ -137,6 +137,12 @@ async function factsFor(ctx: Ctx, page: PageName): Promise<SiteFacts> {
     };
   const { name } = identityOf(state, ctx.territory);
   const town = page === 'territory' ? await mainTown(ctx) : null;
-  if (!isRoot(state, ctx.territory)) return { name, town, runs: ['territory'] };
-  return { runs, town, name: identities.has(null) || identities.has(state.root?.id ?? null) ? name : null };
+  const hasFindings = page === 'home' && (await keptFindings(ctx)).length > 0;
+  if (!isRoot(state, ctx.territory)) return { name, town, hasFindings, runs: ['territory'] };
+  return {
+    runs,
+    town,
+    hasFindings,
+    name: identities.has(null) || identities.has(state.root?.id ?? null) ? name : null,
+  };
 }

@@ -1,6 +1,6 @@
 import { closingWords } from '#intake/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
-import { measureKeys, measures } from '../../model/call-content.rules.ts';
+import { type BlockTopic, measureKeys, measures } from '../../model/call-content.rules.ts';
 import type { DraftField, DraftList } from '../../model/draft-field.rules.ts';
 
 export const said = (fr: string, en: string): Said => ({ fr, en });
@@ -238,12 +238,32 @@ export const frameFields: readonly DraftField[] = [
   },
 ];
 
+const topicNames: Readonly<Record<BlockTopic, Said>> = {
+  strengths: said('les atouts et les chiffres clés', 'strengths and key figures'),
+  ecosystem: said('les secteurs, la carte et les liens', 'sectors, the map and links'),
+  growth: said('la croissance et les levées de fonds', 'growth and funding rounds'),
+  community: said('la communauté', 'the community'),
+  project: said('les actions et les cibles', 'actions and targets'),
+  team: said('l’équipe et son conseil', 'the team and its board'),
+  budget: said('le budget et l’équipe', 'the budget and the team'),
+  building: said('le lieu', 'the building'),
+};
+
 const question: DraftList = {
   ...{ kind: 'list', name: 'questions', key: 'key', one: said('question', 'question') },
   label: said('Questions posées', 'Questions asked'),
   fields: [
     { kind: 'said', name: 'ask', rows: 2, label: said('Question', 'Question') },
     { kind: 'said', name: 'why', rows: 2, label: said('Pourquoi elle est posée', 'Why it is asked') },
+    {
+      kind: 'choice',
+      name: 'blocks',
+      label: said('Données proposées pour la réponse', 'Data offered for the answer'),
+      choices: [
+        { value: null, label: said('aucune', 'none') },
+        ...Object.entries(topicNames).map(([value, label]) => ({ value, label })),
+      ],
+    },
     cites,
   ],
 };

@@ -7,7 +7,13 @@ import { isPartialDate } from '#kit/dates/partial-date.ts';
 import { firstIssueIfLarge } from '#kit/formats/bounded-json.ts';
 import { allItems, isFile, questionnaireShape } from '#kit/questionnaire/definition.ts';
 import { publishable } from '#kit/questionnaire/editor/edits.ts';
-import { type CallContent, measureKeys, type SourceRef } from '../../model/call-content.rules.ts';
+import {
+  type BlockTopic,
+  blockTopics,
+  type CallContent,
+  measureKeys,
+  type SourceRef,
+} from '../../model/call-content.rules.ts';
 import { type ScoringFault, scoringFaults } from './call-scoring.rules.ts';
 import { type RuleFault, ruleFaults } from './contradictions.rules.ts';
 
@@ -46,6 +52,7 @@ const variant = z.object({
 const years = z.int().positive().max(999).nullable();
 const fact = z.object({ key, date: partialDate, said, sources: cited });
 
+const blocks = z.enum(Object.keys(blockTopics) as BlockTopic[]).nullish();
 const scale = z.object({ min: z.number(), max: z.number(), step: z.number().positive() });
 const score = z.number().nullable().default(null);
 
@@ -96,7 +103,7 @@ export const callFile = z.object({
       threshold: score,
       guidance: said.nullable().default(null),
       sources: cited,
-      questions: z.array(z.object({ key, ask: said, why: said, sources: cited })),
+      questions: z.array(z.object({ key, ask: said, why: said, blocks, sources: cited })),
     }),
   ),
   indicators: z.array(

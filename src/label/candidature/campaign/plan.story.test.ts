@@ -11,6 +11,7 @@ import { previewAnnouncement, startExternal, uploadLetter } from '../../../../te
 import { onPeople } from '../../../../test/harness/world.ts';
 import { findCandidature } from '../candidatures/queries.ts';
 import { campaignWords as w } from './messages.ts';
+import { openAnnouncements } from './queries.ts';
 
 onPeople(
   'the plan is private until its page is published, which copies it without those only asked',
@@ -35,6 +36,11 @@ onPeople(
       .shows(samplePlan.ambition, 'Ouvrir le totem', 'La Région', 'Autres financeurs', '3,3 M€')
       .lacks('L’État', 'Halle des Cimes (', 'Une autre ambition.');
     (await visitor.get('/')).shows(samplePlan.ambition, 'Ouvrir le totem').lacks('à trouver');
+    const homeIn = async (state: string) => {
+      await sqlOn(world, 'update label.candidature set state = $2 where id = $1', [id, state]);
+      return (await openAnnouncements(ctx, organisationId)).length;
+    };
+    assert.deepEqual([await homeIn('filed'), await homeIn('refused'), await homeIn('draft')], [1, 0, 1]);
     const [card] = await readCards(ctx, links);
     assert.match(card.summary.fr, /laboratoires.*Ouvrir le totem.*300\sk€/);
 

@@ -5,6 +5,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { scopedPath } from '#kit/context/scope.ts';
 import { findScope } from '#people/public.ts';
 import { actorLogos, listedActors, type StoredLogo } from '#register/public.ts';
+import { candidatureStates } from '../../model/candidature-states.rules.ts';
 import { frozenPart } from '../../model/deposit-content.rules.ts';
 import type { Plan } from '../../model/plan.rules.ts';
 import type { AnswerBlock } from '../../model/rich-answer.rules.ts';
@@ -94,13 +95,18 @@ export async function takesOffers(ctx: Ctx, { id, organisationId, content }: Pag
   return content.takesOffers && (await openDrafts(ctx, organisationId)).some((one) => one.id === id);
 }
 
-/** Those of a territory's real candidatures that still gather support. */
+/** Those of a territory's real candidatures that await their decision. */
 export async function openAnnouncements(ctx: Ctx, organisationId: string): Promise<Announced[]> {
-  const own = (await listAnnounced(ctx)).filter(
-    (one) => one.organisationId === organisationId && one.standing === 'real',
+  const undecided = candidatureStates.slice(0, candidatureStates.indexOf('labelled_trial'));
+  const { rows } = await sql<{ id: string }>`
+    select id from label.candidature
+    where organisation_id = ${organisationId} and standing = 'real' and state = any(${undecided}::text[])
+      and not exists (select from label.external_call where candidature_id = candidature.id and decision is not null)`.execute(
+    ctx.db,
   );
-  const drafts = own.length > 0 ? await openDrafts(ctx, organisationId) : [];
-  return own.filter(({ id }) => drafts.some((one) => one.id === id));
+  return rows.length > 0
+    ? (await listAnnounced(ctx)).filter(({ id }) => rows.some((one) => one.id === id))
+    : [];
 }
 
 export interface Supporter {

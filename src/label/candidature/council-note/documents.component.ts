@@ -14,7 +14,13 @@ import type { CommitmentDraft } from '../commitments/commitment-form.rules.ts';
 import { PrintedFigures } from '../downloads/figures.component.ts';
 import { quotedNumbers } from './changes.rules.ts';
 import type { NoteFacts } from './facts.queries.ts';
-import { actionTables, financingBlocks, financingTable, tableLines } from './financing.component.ts';
+import {
+  actionTables,
+  financingBlocks,
+  financingTable,
+  planSummary,
+  tableLines,
+} from './financing.component.ts';
 import { councilPlan, councilYearsText } from './financing.rules.ts';
 import { isUnanswered } from './owners.rules.ts';
 import { type NoteContent, rowOf, type SentNote, type Snapshot } from './rules.ts';
@@ -105,6 +111,7 @@ export function noteDocument(note: NoteContent, facts: NoteFacts): PdfDocument {
   const { candidature, at } = facts;
   const { cards, sources } = figureBlocks(facts);
   const plan = councilPlan(facts.plan, note);
+  const typed: PdfBlock[] = note.project ? [{ kind: 'markdown', text: note.project }] : [];
   const closing = facts.closes ? ` Clôture de l’appel\u00a0: ${formatPartialDate(facts.closes, 'fr')}.` : '';
   const purpose = `La candidature ${quoted(candidature.title.fr)}, portée par ${candidature.carrier}, répond à ${callText(facts)}${labelText(facts)}.`;
   return {
@@ -118,7 +125,7 @@ export function noteDocument(note: NoteContent, facts: NoteFacts): PdfDocument {
     ],
     blocks: [
       ...section('Ce qui est demandé à l’assemblée', [paragraph(purpose + closing), ...requestBlocks(note)]),
-      ...section('Le projet', [{ kind: 'markdown', text: note.project }]),
+      ...section('Le projet', [...typed, ...planSummary(plan)]),
       ...section('Les actions', actionTables(plan)),
       ...section('Le plan de financement', financingBlocks(plan, note.council)),
       ...section('Le territoire en chiffres', [...cards, ...championBlocks(facts)]),

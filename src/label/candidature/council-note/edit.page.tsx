@@ -16,14 +16,13 @@ import { managedCandidature } from '../dossier/pieces/forms.page.ts';
 import { deleteNote, saveNote } from './actions.ts';
 import { NoteChanges } from './changes.component.tsx';
 import { noteFigures } from './documents.component.ts';
-import { type NoteFacts, readDraftContent, readNoteFacts } from './facts.queries.ts';
+import { type NoteFacts, readNoteFacts } from './facts.queries.ts';
 import { noteFields } from './fields.component.tsx';
 import { noteRefusals, noteWords as w } from './messages.ts';
 import { ownerAnswer } from './owners.rules.ts';
 import { councilFunders, councilNotes, dossierPledges, hostedCouncils } from './queries.ts';
 import { type CouncilNote, type NoteContent, notePath, type Pledge, rowOf } from './rules.ts';
 import type { NoteAnswers } from './saving.rules.ts';
-import { proposedSummary } from './summary.rules.ts';
 
 const handling = {
   refusals: { ...commitmentRefusals, ...noteRefusals },
@@ -70,10 +69,7 @@ async function loadList(visit: Visit): Promise<NoteList> {
     (name) => !notes.some((note) => ['same', 'yes'].includes(ownerAnswer(note, name, []))),
   );
   const council = ofPlan ?? ((notes.length === 0 && councils.length === 1 && councils[0]?.name) || '');
-  const proposed = {
-    council,
-    project: notes[0]?.project ?? proposedSummary((await readDraftContent(ctx, candidature)).answers),
-  };
+  const proposed = { council, project: notes[0]?.project ?? '' };
   const hasCouncils = (await listOrganisations(ctx)).some(({ kind }) => kind === 'council');
   return { candidature, notes, hasCouncils, proposed, recorded };
 }

@@ -28,10 +28,6 @@ export interface NoteFacts {
   readonly at: Date;
 }
 
-export async function readDraftContent(ctx: Ctx, candidature: Candidature): Promise<Frozen> {
-  return frozenPart((await readWrittenPart(ctx, candidature)).toFreeze);
-}
-
 export async function readNoteFacts(ctx: Ctx, candidature: Candidature): Promise<NoteFacts> {
   const external = candidature.isExternal ? await externalCall(ctx, candidature.id) : null;
   const call = external ? candidature.call : await lastEdition(ctx, candidature.call.slug);
@@ -40,7 +36,7 @@ export async function readNoteFacts(ctx: Ctx, candidature: Candidature): Promise
     candidature,
     closes: isDue ? (call?.closes ?? null) : null,
     organiser: external?.organiser ?? null,
-    draft: await readDraftContent(ctx, candidature),
+    draft: frozenPart((await readWrittenPart(ctx, candidature)).toFreeze),
     plan: await readPlan(ctx, candidature.id),
     directory: await findBlock(ctx, candidature, [], 'figures'),
     champions: await findBlock(ctx, candidature, [], championsId),

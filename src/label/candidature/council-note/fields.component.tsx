@@ -65,7 +65,7 @@ export function noteFields(
 ): FormField<NoteAnswers & { readonly recorded: null }> {
   return ask.group({
     council: ask.text(w.council, { hint: w.councilHint, max: 200 }),
-    project: ask.markdown(w.project, { hint: w.projectHint, max: 8000, lines: 10 }),
+    project: ask.markdown(w.project, { hint: w.projectHint, max: 8000, lines: 10 }).or(''),
     recorded: ask
       .note(w.recorded, <RecordedPledges lang={lang} pledges={recorded} />)
       .askedIf(recorded.length > 0),

@@ -4,7 +4,7 @@ import { blockTable, labelled } from '#kit/blocks/text.ts';
 import { exactValue, type Value, valueText } from '#kit/blocks/value.ts';
 import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
 import type { Plan } from '../../model/plan.rules.ts';
-import { planBlock } from '../plan/blocks.rules.ts';
+import { datedTargetText, planBlock } from '../plan/blocks.rules.ts';
 import { planSums, ratioOf, yearTotalOf } from '../plan/sums.rules.ts';
 import { councilAmounts } from './financing.rules.ts';
 
@@ -34,14 +34,28 @@ export function tableLines({ head, rows }: Table): string[] {
   });
 }
 
+/** Its ambition, priorities, main targets, team and building. It names no person. */
+export function planSummary(plan: Plan): PdfBlock[] {
+  const { ambition, priorities, posts } = plan;
+  const targets = plan.targets.filter(({ actionId, value }) => actionId === null && value !== null);
+  const place = planBlock('place', plan, 'fr');
+  const area = place?.kind === 'figures' || place?.kind === 'picture' ? place.items[0] : undefined;
+  const facts = {
+    Ambition: ambition,
+    Priorités: priorities.join(', '),
+    Cibles: targets.map((one) => datedTargetText(one, 'fr')).join('\u00a0; '),
+    Équipe: posts.map(({ title, isFilled }) => title + (isFilled ? '' : ' (à recruter)')).join(', '),
+    Lieu: place && `${place.title}${area ? `, ${valueText(area.value, 'fr')}` : ''}. ${place.caption}`.trim(),
+  };
+  const items = Object.entries(facts).flatMap(([name, text]) => (text ? labelled(name, text, 'fr') : []));
+  return items.length > 0 ? [{ kind: 'list', items }] : [];
+}
+
 export function actionTables(plan: Plan): PdfBlock[] {
   const isDescribed = plan.actions.length <= describedMax;
   const actions = plan.actions.map((one) => ({ ...one, description: isDescribed ? one.description : '' }));
   const block = planBlock('actions', { ...plan, actions }, 'fr');
-  if (!block) return [];
-  const table = { ...tableOf(block, block.title), head: ['Action', 'Contenu'] };
-  const ambition = plan.ambition && labelled('Ambition', plan.ambition, 'fr');
-  return ambition ? [{ kind: 'paragraph', text: ambition }, table] : [table];
+  return block ? [{ ...tableOf(block, block.title), head: ['Action', 'Contenu'] }] : [];
 }
 
 /** Commitments without an action are not yet a financing plan. */

@@ -17,8 +17,12 @@ export const noteWords = {
   },
   project: { fr: 'Le projet en bref', en: 'The project in brief' },
   projectHint: {
-    fr: 'Ce texte reprend des passages de vos réponses. Retirez ce qui est confidentiel : il sera public avec la séance.',
-    en: 'This text repeats passages of your answers. Remove anything confidential: it becomes public with the meeting.',
+    fr: 'La note donne déjà l’ambition, les cibles, l’équipe, le lieu, les actions et le budget du plan. Ce texte les précède, et sera public avec la séance.',
+    en: 'The note already gives the plan’s ambition, targets, team, building, actions and budget. This text comes before them, and becomes public with the meeting.',
+  },
+  noPlan: {
+    fr: 'Le plan n’a pas d’action : la note ne donne ni les actions ni leur financement.',
+    en: 'The plan has no action, so the note gives neither the actions nor their financing.',
   },
   pledge: { fr: 'Engagement demandé', en: 'Requested commitment' },
   pledgeHint: {

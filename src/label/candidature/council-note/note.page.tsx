@@ -10,6 +10,7 @@ import { letterheadOf } from '#people/public.ts';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import { MovedCounts } from '../filing/old-figures.page.tsx';
 import { movedCounts } from '../filing/old-figures.queries.ts';
+import { planPath } from '../plan/paths.rules.ts';
 import { slideWords } from '../slides/messages.ts';
 import { talkPath } from '../slides/plan.rules.ts';
 import { NoteChanges } from './changes.component.tsx';
@@ -53,6 +54,12 @@ export async function showNote(visit: Visit): Promise<Response> {
             slug={candidature.slug}
             figures={await movedCounts(visit.ctx, candidature)}
           />
+        )}
+        {facts.plan.actions.length === 0 && (
+          <p>
+            {w.noPlan}{' '}
+            <a href={visit.href(planPath(candidature.slug))}>{slideWords.completePlan[visit.lang]}</a>
+          </p>
         )}
         {hasDoubt && owners}
         <AfterVote visit={visit} voted={voted} />

@@ -22,10 +22,6 @@ export const printWarningWords = {
     fr: 'Le PDF omettra certains caractères de cette lettre ou de sa signature. Demandez au signataire une version en alphabet latin, ou joignez le fichier Word, qui les garde.',
     en: 'The PDF will leave out some characters of this letter or its signature. Ask the signatory for a version in the Latin alphabet, or send the Word file too, which keeps them.',
   },
-  TABLE_TOO_WIDE: {
-    fr: 'Un tableau très large s’imprimerait en petits caractères. Divisez-le, ou abrégez ses cellules.',
-    en: 'A very wide table would print in small type. Split it, or shorten its cells.',
-  },
   TABLE_FLATTENED: {
     fr: 'Un tableau s’imprimerait sans ses colonnes. Collez-le de nouveau.',
     en: 'A table would print without its columns. Paste it again.',

@@ -1,6 +1,4 @@
 // What in an answer would not print as its writer meant. None of it prevents filing.
-import { richParts } from '#kit/formats/rich-text.ts';
-import { printedFontSize } from '#kit/pdf/rich-text-blocks.ts';
 import type { RichAnswer } from '../../model/rich-answer.rules.ts';
 import { embedsOf, type WrittenText } from '../dossier/answers/rules.ts';
 
@@ -10,15 +8,13 @@ export interface PrintWarning {
     | 'IMAGE_UNDESCRIBED'
     | 'BLOCK_EMPTY'
     | 'SIGNS_UNPRINTABLE'
-    | 'TABLE_FLATTENED'
-    | 'TABLE_TOO_WIDE';
+    | 'TABLE_FLATTENED';
   /** The caption, or the words around the fault. */
   readonly text: string;
   /** The id of an empty block. */
   readonly block?: string;
 }
 
-const fontSizeMin = 7;
 const tabbedCells = /[\p{L}\d]{2}\t+\S/u;
 
 /** `lost` has the words of which the PDF would leave out a character. */
@@ -32,11 +28,6 @@ export function printWarnings(
     const [words = ''] = text.slice(start, at + 30).split('\n');
     return at < 0 ? [] : [{ code, text: words.replace(/\p{Cc}/gu, ' ').toWellFormed() }];
   };
-  const wideTables = richParts(rich?.text ?? '').flatMap((part): PrintWarning[] =>
-    part.kind === 'table' && printedFontSize(part) < fontSizeMin
-      ? [{ code: 'TABLE_TOO_WIDE', text: '' }]
-      : [],
-  );
   const ofEmbeds = embedsOf(answer).flatMap(({ kind, id, label }): PrintWarning[] => {
     if (!rich?.[kind === 'image' ? 'images' : 'blocks'].some((one) => one.id === id))
       return [
@@ -46,9 +37,7 @@ export function printWarnings(
       ];
     return kind === 'image' && label === '' ? [{ code: 'IMAGE_UNDESCRIBED', text: '' }] : [];
   });
-  const distinct = new Map(
-    [...ofEmbeds, ...wideTables].map((one) => [one.code + (one.block ?? one.text), one]),
-  );
+  const distinct = new Map(ofEmbeds.map((one) => [one.code + (one.block ?? one.text), one]));
   const lostHere = [...new Set(text.split(/\s+/))].filter((word) => lost.has(word)).map(withoutMarkup);
   return [
     ...distinct.values(),

@@ -194,6 +194,7 @@ export function frozenFigure({ indicator, figure }: CitedFigure): DepositFigure 
     asOf,
     mark,
     ...(figure.definition && { definition: figure.definition }),
+    ...(figure.places && { places: figure.places }),
     ...(isCountedMinimum(figure) && { isMinimum: true }),
   };
 }

@@ -25,12 +25,21 @@ export function targetText({ startValue, value, wording }: PlanTarget, lang: Lan
   return `${start}${formatNumber(value, lang)} ${wording}`;
 }
 
+export function datedTargetText(target: PlanTarget, lang: Lang): string {
+  const due = target.due && planBlockWords.byDate[lang](formatPartialDate(target.due, lang));
+  return targetText(target, lang) + (due ? ` (${due})` : '');
+}
+
 /** The plan's main targets or, without any, those of its actions. */
+export function mainTargets({ targets }: Plan): PlanTarget[] {
+  const measured = targets.filter((target) => target.value !== null);
+  const main = measured.filter((target) => target.actionId === null);
+  return main.length > 0 ? main : measured;
+}
+
 function targetsBlock(plan: Plan, lang: Lang): Block | null {
   const w = inLang(planBlockWords, lang);
-  const measured = plan.targets.filter((target) => target.value !== null);
-  const main = measured.filter((target) => target.actionId === null);
-  const items = (main.length > 0 ? main : measured).map(
+  const items = mainTargets(plan).map(
     ({ wording, value, startValue, due }): Item => ({
       label: wording,
       value: exactValue(value, 'number'),
@@ -75,13 +84,11 @@ function actionProfile(plan: Plan, action: PlanAction, lang: Lang): Profile {
   const w = inLang(planBlockWords, lang);
   const { finding } = action;
   const targets = plan.targets.filter((target) => target.actionId === action.id);
-  const withDue = (target: PlanTarget): string =>
-    targetText(target, lang) + (target.due ? ` (${w.byDate(formatPartialDate(target.due, lang))})` : '');
   const facts = [
     { label: w.cost, value: totalOf([action.cost]) },
     { label: w.lead, value: action.lead ?? '' },
     { label: w.dates, value: datesText(action, lang) },
-    { label: w.target, value: targets.map(withDue).join(', ') },
+    { label: w.target, value: targets.map((one) => datedTargetText(one, lang)).join(', ') },
   ];
   const basis = finding && (finding.isAnswered ? w.answers : w.buildsOn)(finding.title);
   return {

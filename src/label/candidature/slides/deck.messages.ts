@@ -99,7 +99,10 @@ export const deckWords = {
     fr: (from: string, to: string) => `de ${from} à ${to}`,
     en: (from: string, to: string) => `from ${from} to ${to}`,
   },
-  weAim: { fr: (target: string) => `Nous visons ${target}`, en: (target: string) => `We aim for ${target}` },
+  weAim: {
+    fr: (aims: string, year: number | null) => `${year ? `D’ici fin ${year}, nous` : 'Nous'} visons ${aims}`,
+    en: (aims: string, year: number | null) => `${year ? `By the end of ${year}, we` : 'We'} aim for ${aims}`,
+  },
   planHas: {
     fr: (actions: string) => `Le plan compte ${actions}`,
     en: (actions: string) => `The plan has ${actions}`,

@@ -6,13 +6,15 @@ import { exactValue, type Value, valueText } from '#kit/blocks/value.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { type FundingLine, isSecured, type Plan } from '../../model/plan.rules.ts';
 import { planBlockWords } from '../plan/block-words.rules.ts';
-import { planBlock, targetText } from '../plan/blocks.rules.ts';
+import { mainTargets, planBlock, targetText } from '../plan/blocks.rules.ts';
 import { planSums, totalOf } from '../plan/sums.rules.ts';
 import { deckWords } from './deck.messages.ts';
 import { blockSlide, type Proposal, sentences, type TalkSlide } from './talk.rules.ts';
 
 const targetsMax = 4;
 const spokenMax = 4;
+/** The characters that a title gives to its targets, beyond the first. */
+const aimsLengthMax = 80;
 
 /** « de 82 à 120 start-up ; 5 actions, de 2027 à 2029 ». */
 export function spokenItems(items: readonly Item[], lang: Lang): string {
@@ -36,6 +38,15 @@ function proposal(key: string, minutes: number, slide: TalkSlide, notes: string)
   return { key: `plan-${key}`, slide, minutes, notes, isOnProject: true };
 }
 
+/** « D’ici fin 2029, nous visons 120 start-up et 10 champions ». A target without a date is due with the plan. */
+function aimsTitle(plan: Plan, lang: Lang): string {
+  const targets = mainTargets(plan).slice(0, targetsMax);
+  const all = targets.map((one) => targetText({ ...one, startValue: null }, lang));
+  const aims = all.filter((_, at) => at === 0 || all.slice(0, at + 1).join(', ').length <= aimsLengthMax);
+  const years = targets.slice(0, aims.length).map(({ due }) => Number(due?.slice(0, 4) ?? plan.years.at(-1)));
+  return deckWords.weAim[lang](new Intl.ListFormat(lang).format(aims), Math.max(...years) || null);
+}
+
 function ambitionProposal(plan: Plan, lang: Lang): Proposal[] {
   const w = inLang(deckWords, lang);
   const ambition = plan.ambition.replace(/\.$/, '');
@@ -47,9 +58,9 @@ function ambitionProposal(plan: Plan, lang: Lang): Proposal[] {
   }
   if (!ambition && plan.actions.length === 0) return [];
   const items = targets.items.slice(0, targetsMax);
-  const [first] = items.map(({ value, label }) => w.weAim(`${valueText(value, lang)} ${label}`));
+  const slide = { ...blockSlide({ ...targets, items }, aimsTitle(plan, lang)), remark: plan.ambition };
   const notes = sentences(said, w.targetsNotes(spokenItems(items, lang)));
-  return [proposal('ambition', 2, blockSlide({ ...targets, items }, ambition || first), notes)];
+  return [proposal('ambition', 2, slide, notes)];
 }
 
 /** Without any date, a timeline would be empty, so the actions are listed. */
@@ -106,9 +117,9 @@ function placeProposal(plan: Plan, lang: Lang): Proposal[] {
   const block = planBlock('place', { ...plan, place: { ...plan.place, opening: null } }, lang);
   if (block?.kind !== 'figures' && block?.kind !== 'picture') return [];
   const isDay = opening?.split('-').length === 3;
-  const title = opening ? w.opens(name, formatPartialDate(opening, lang), isDay) : w.place(name);
-  const area = block.items.length > 0 && w.inFigures(spokenItems(block.items, lang));
-  return [proposal('place', 2, blockSlide(block, title), sentences(title, area, block.caption))];
+  const named = name + block.items.map(({ value }) => ` (${valueText(value, lang)})`).join('');
+  const title = opening ? w.opens(named, formatPartialDate(opening, lang), isDay) : w.place(named);
+  return [proposal('place', 2, blockSlide(block, title), sentences(title, block.caption))];
 }
 
 function cashOf(lines: readonly FundingLine[]): Value {

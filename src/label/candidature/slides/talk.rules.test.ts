@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { currentDeck } from '#council/papers/slides.rules.ts';
 import { blockLines } from '#kit/blocks/text.ts';
 import { inThousands, sampleAction, sampleLine, samplePlan } from '../../../../test/harness/sample-plan.ts';
-import { financingBlocks } from '../council-note/financing.component.ts';
+import { financingBlocks, planSummary } from '../council-note/financing.component.ts';
 import { councilPlan } from '../council-note/financing.rules.ts';
 import { openingProposal, requestProposal } from './decision.component.ts';
 import { withoutExcerpts, withProposals } from './plan.rules.ts';
@@ -39,14 +39,14 @@ function talkOf(whole, note = noteOf(whole), lang = 'fr') {
 const titlesOf = (talk) => talk.map(({ slide }) => plain(slide.title));
 const linesOf = ({ slide }) => blockLines(slide.block, 'fr').map(plain);
 
-test('the titles say what is asked, what it costs and who else pays, with the plan’s amounts', () => {
+test('the titles say what is asked, what it costs, who else pays and what will exist, with the plan’s amounts', () => {
   const talk = talkOf(samplePlan);
   assert.deepEqual(titlesOf(talk), [
     'Nous vous demandons 900 k€ et un bâtiment, pour un projet de 3,3 M€',
-    'Faire grandir ici, d’ici 2030, dix entreprises industrielles nées de nos laboratoires',
+    'D’ici fin 2029, nous visons 120 start-up et 10 champions',
     'Le plan compte 5 actions, dont 4 commencent en 2027',
     'L’équipe compte 3 postes, dont 1 à pourvoir',
-    'La Halle des Cimes ouvre en juin 2028',
+    'La Halle des Cimes (2 500 m²) ouvre en juin 2028',
     'Pour 1 € de votre collectivité, les autres financeurs apporteraient 2,53 €',
     'Il est proposé à l’assemblée de soutenir la candidature, et de s’engager',
     'L’argent public (2,1 M€) irait à un plan de 5 actions',
@@ -95,6 +95,16 @@ test('without a plan or a figure, the talk still opens on the request', () => {
     [slide.title, slide.items],
     ['Nous vous demandons un financement', ['Financer une équipe']],
   );
+});
+
+test('the note sums up the plan from its records, and says nothing of an empty one', () => {
+  assert.deepEqual(planSummary(samplePlan)[0].items.slice(1).map(plain), [
+    'Priorités : Créer, Grandir, Exporter',
+    'Cibles : 82 → 120 start-up (échéance : 2029) ; 6 → 10 champions (échéance : 2029)',
+    'Équipe : Direction, Animation, International (à recruter)',
+    'Lieu : La Halle des Cimes, 2 500 m². Ouverture : juin 2028. Mise à disposition : La Métropole.',
+  ]);
+  assert.deepEqual(planSummary({ ambition: '', priorities: [], targets: [], posts: [], place: null }), []);
 });
 
 test('the note gives the council’s share of each year', () => {

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import type { Visit } from '#kit/http/visit.ts';
 import { publicReader } from '#register/actors/core/visibility.queries.ts';
+import { SketchFrame } from '#register/observatory/charts/frame.component.tsx';
 import { lookingWords } from '#register/observatory/charts/messages.ts';
 import { pageSketch } from '#register/observatory/charts/posters/canvas.component.tsx';
 import { type PictureId, territoryPicture } from './pictures.component.ts';
@@ -13,17 +14,10 @@ export async function pictureSection(
   const { lang } = visit;
   const found = await territoryPicture(publicReader(visit.ctx), id);
   if (!found) return null;
-  const { node, narrow } = await pageSketch(visit, found.picture);
+  const sketch = await pageSketch(visit, found.picture);
   const body = (
     <>
-      <section
-        class="picture-frame"
-        aria-label={`${lookingWords.scroll[lang]}, ${found.title(lang)}`}
-        tabindex={0}
-      >
-        {node}
-        {narrow}
-      </section>
+      <SketchFrame sketch={sketch} label={`${lookingWords.scroll[lang]}, ${found.title(lang)}`} />
       <p class="muted">{found.facts('wide', lang)}</p>
     </>
   );

@@ -6,8 +6,18 @@ import type { Visit } from '#kit/http/visit.ts';
 import { EmbedCode } from '#kit/ui/embed-code.tsx';
 import type { ActorFilters } from '#register/actors/model/filters.rules.ts';
 import { addressWith, type Drawn, framePath, picturePaths } from '#register/actors/model/pictures.rules.ts';
-import type { Drawing } from './drawing.component.tsx';
+import type { Drawing, Sketch } from './drawing.component.tsx';
 import { lookingWords } from './messages.ts';
+
+/** It scrolls where it is narrower than its drawing. */
+export function SketchFrame({ sketch, label }: { readonly sketch: Sketch; readonly label: string }): VNode {
+  return (
+    <section class="picture-frame" aria-label={label} tabindex={0} data-drawing>
+      {sketch.node}
+      {sketch.narrow}
+    </section>
+  );
+}
 
 /** The drawing, its key, what must be known to read it: the same in a page and in a frame. */
 export function PictureBody({ visit, drawing }: { visit: Visit; drawing: Drawing }) {
@@ -23,10 +33,7 @@ export function PictureBody({ visit, drawing }: { visit: Visit; drawing: Drawing
               {drawing.folded}
             </div>
           ) : (
-            <section class="picture-frame" aria-label={w.scroll} tabindex={0} data-drawing>
-              {drawing.sketch.node}
-              {drawing.sketch.narrow}
-            </section>
+            <SketchFrame sketch={drawing.sketch} label={w.scroll} />
           )}
           {drawing.legend}
         </>

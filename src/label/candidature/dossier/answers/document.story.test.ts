@@ -36,5 +36,5 @@ story('the document saves the open answer on the way to another, or to the figur
   const grid = await team.send(withFinding.form(documentWords.fillFigures), { text: 'Autre texte.' });
   assert.equal(grid.path, `${file}/dossier/chiffres`);
   await storedRow(world, 'label.answer', { question: 'masse-critique', text: 'Autre texte.' });
-  assert.deepEqual(valuesOf(await team.get(`${questions}/directeur`), 'block:'), []);
+  assert.deepEqual(valuesOf(await team.get(`${questions}/reseaux`), 'block:'), []);
 });

@@ -252,12 +252,10 @@ story(
   },
 );
 
-story('the check names a very wide table, and a count that the directory no longer gives', async (world) => {
+story('the check names a count that the directory no longer gives', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
-  await writeAnswer(lead, file, 'directeur', `${'| Investissement '.repeat(12)}|`);
   await lead.send((await lead.get(`${file}/dossier/chiffres/emplois`)).form(registerCountWords.accept));
   const check = () => lead.get(`${file}/dossier/verification`);
-  (await check()).shows(printWarningWords.TABLE_TOO_WIDE);
   (await check()).lacks(oldFigureWords.title);
   await addFact(lead, 'lumivane-fictive', 'headcount', { date: '2026', value: '444' });
   (await lead.send((await check()).form(updateWords.use))).lacks(oldFigureWords.title);

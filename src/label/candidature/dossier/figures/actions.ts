@@ -261,6 +261,7 @@ export function figureOf(count: RegisterCount, indicatorId: string, at: Date, pu
     ...{ unit: null, text: null, unknownReason: null, replaces: null, replacedBy: null },
     ...{ asOf: day, mark: 'S', standing: 'equal' },
     definition: kindDefinitions[count.counted],
+    places: count.territories.map(({ code }) => code),
     source: {
       ...{ id, key: `registre-${id}`, publisher: publisher.fr },
       title: {
