@@ -19,7 +19,7 @@ import {
   widest,
   written,
 } from './shapes.ts';
-import { blockTable } from './text.ts';
+import { blockTable, breakBesideNumber } from './text.ts';
 
 /** By default, Totem's colours and no stored image. `blockFiles` reads the images. */
 export type LayoutOptions = Partial<DrawingStyle> & { readonly lang: Lang; readonly size: number };
@@ -34,7 +34,7 @@ function table(block: BlockOf<'table'>, area: Area, { lang, size }: DrawingStyle
   // A column gets its longest word. The rest goes to the columns whose texts would be folded.
   const least = widthsOf(
     columns.map((texts, at) =>
-      texts.flatMap((text) => (isNumeric[at] && text !== head[at] ? text : text.split(' '))),
+      texts.flatMap((text) => text.split(isNumeric[at] && text !== head[at] ? breakBesideNumber : ' ')),
     ),
   );
   const wanted = widthsOf(columns).map((width, at) => width - (least[at] ?? 0) + (at === 0 ? 4 : 1) * size);

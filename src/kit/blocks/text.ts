@@ -44,6 +44,9 @@ export function profileFacts({ facts = [] }: Profile, lang: Lang): { label: stri
   }));
 }
 
+/** A line may end after « au moins », but not within a number. */
+export const breakBesideNumber = /\n|(?<=\p{L}) /u;
+
 export function labelled(label: string, text: string, lang: Lang): string {
   return [label, text].filter(Boolean).join(lang === 'fr' ? '\u00a0: ' : ': ');
 }

@@ -1,5 +1,5 @@
 // A text of syntax 2 as the blocks of a dossier.
-import type { TextTable } from '../blocks/text.ts';
+import { breakBesideNumber, type TextTable } from '../blocks/text.ts';
 import { inlineRuns } from '../formats/markdown-tree.ts';
 import { isArranged, type PicturePlace, pictureRows, placeRow, widthLimit } from '../formats/picture-rows.ts';
 import { headerRows, type RichTable } from '../formats/rich-table.ts';
@@ -111,7 +111,7 @@ function sizedTable(cells: readonly WrittenCell[], headerCount: number, fontSize
   const weights: number[] = [];
   for (const { x, y, colspan, runs, isNumber } of cells) {
     const text = runs.map((run) => run.text).join('');
-    const words = text.split(isNumber && y > 0 ? '\n' : /[ \n]/);
+    const words = text.split(isNumber && y > 0 ? breakBesideNumber : /[ \n]/);
     const longest = words.reduce((most, word) => Math.max(most, word.length), 1);
     for (let column = x; column < x + colspan; column += 1) {
       needed[column] = Math.max(needed[column] ?? 0, Math.min(longest, 22) / colspan + cellPadding);

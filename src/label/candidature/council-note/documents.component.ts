@@ -7,7 +7,6 @@ import { sumAmounts } from '#evidence/public.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { asMarkdown } from '#kit/formats/plain-text.ts';
 import { asFacts, type PdfBlock, type PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { sourceLine } from '../../model/rich-answer-text.rules.ts';
 import type { CommitmentDraft } from '../commitments/commitment-form.rules.ts';
@@ -15,9 +14,10 @@ import { PrintedFigures } from '../downloads/figures.component.ts';
 import { quotedNumbers } from './changes.rules.ts';
 import type { NoteFacts } from './facts.queries.ts';
 import {
-  actionTables,
+  actionBlocks,
   financingBlocks,
   financingTable,
+  literal,
   planSummary,
   tableLines,
 } from './financing.component.ts';
@@ -31,7 +31,6 @@ const championsMax = 15;
 const titleMax = 160;
 
 const quoted = (text: string): string => `«\u00a0${text}\u00a0»`;
-const literal = (text: string): string => asMarkdown(text.replace(/\s*\n\s*/g, ' '), 'plain');
 const list = (items: readonly string[]): string => items.map((item) => `- ${literal(item)}`).join('\n');
 const paragraph = (text: string): PdfBlock => ({ kind: 'paragraph', text });
 
@@ -126,7 +125,7 @@ export function noteDocument(note: NoteContent, facts: NoteFacts): PdfDocument {
     blocks: [
       ...section('Ce qui est demandé à l’assemblée', [paragraph(purpose + closing), ...requestBlocks(note)]),
       ...section('Le projet', [...typed, ...planSummary(plan)]),
-      ...section('Les actions', actionTables(plan)),
+      ...section('Les actions', actionBlocks(plan)),
       ...section('Le plan de financement', financingBlocks(plan, note.council)),
       ...section('Le territoire en chiffres', [...cards, ...championBlocks(facts)]),
       ...section(

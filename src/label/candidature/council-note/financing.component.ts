@@ -1,7 +1,8 @@
 // The plan in a council's papers, which are in French. Each function takes that council's `councilPlan`.
 import type { Block } from '#kit/blocks/block.ts';
-import { blockTable, labelled } from '#kit/blocks/text.ts';
+import { blockTable, labelled, profileFacts } from '#kit/blocks/text.ts';
 import { exactValue, type Value, valueText } from '#kit/blocks/value.ts';
+import { asMarkdown } from '#kit/formats/plain-text.ts';
 import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
 import type { Plan } from '../../model/plan.rules.ts';
 import { datedTargetText, planBlock } from '../plan/blocks.rules.ts';
@@ -12,6 +13,8 @@ type Table = Extract<PdfBlock, { kind: 'table' }>;
 
 /** Beyond this many actions, their descriptions would not fit in an agenda item's note. */
 const describedMax = 30;
+
+export const literal = (text: string): string => asMarkdown(text.replace(/\s*\n\s*/g, ' '), 'plain');
 
 function tableOf(block: Block, caption: string): Table {
   const { head, rows } = blockTable(block, 'fr');
@@ -51,11 +54,15 @@ export function planSummary(plan: Plan): PdfBlock[] {
   return items.length > 0 ? [{ kind: 'list', items }] : [];
 }
 
-export function actionTables(plan: Plan): PdfBlock[] {
-  const isDescribed = plan.actions.length <= describedMax;
-  const actions = plan.actions.map((one) => ({ ...one, description: isDescribed ? one.description : '' }));
-  const block = planBlock('actions', { ...plan, actions }, 'fr');
-  return block ? [{ ...tableOf(block, block.title), head: ['Action', 'Contenu'] }] : [];
+export function actionBlocks(plan: Plan): PdfBlock[] {
+  const block = planBlock('actions', plan, 'fr');
+  const actions = block?.kind === 'profiles' ? block.items : [];
+  return actions.map((action) => {
+    const facts = profileFacts(action, 'fr').map(({ label, text }) => `${labelled(label, text, 'fr')}.`);
+    const description = plan.actions.length <= describedMax ? action.text : '';
+    const text = literal([description, ...facts].filter(Boolean).join(' '));
+    return { kind: 'markdown', text: `**${literal(action.name)}** – ${text}` };
+  });
 }
 
 /** Commitments without an action are not yet a financing plan. */
@@ -71,8 +78,8 @@ export function financingTable(plan: Plan): Table | null {
 /** A share is given only where every amount is known. */
 function shareTables(plan: Plan, council: string): Table[] {
   const amounts = councilAmounts(plan, 'cash');
-  if (amounts.length === 0) return [];
   const sums = planSums(plan);
+  if (amounts.length === 0 || sums.council.amount === null) return [];
   const row = (name: string, amount: Value, costs: Value): string[] => {
     const share = sums.councilShare === null ? null : ratioOf(amount, costs);
     return [

@@ -46,6 +46,10 @@ export const planBlockWords = {
   funding: { fr: 'Financements', en: 'Funding' },
   gap: { fr: 'Reste à trouver', en: 'Still to find' },
   surplusRow: { fr: 'Excédent', en: 'Surplus' },
+  exceeds: {
+    fr: (surplus: string) => `Excédent prévu\u00a0: ${surplus}.`,
+    en: (surplus: string) => `Planned surplus: ${surplus}.`,
+  },
   whoPays: { fr: 'Qui paie', en: 'Who pays' },
   whoPaysTotal: {
     fr: (total: string) => `Qui paie le budget de ${total}`,

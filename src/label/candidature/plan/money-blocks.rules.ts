@@ -100,7 +100,10 @@ export function fundersBlock(plan: Plan, lang: Lang): Block | null {
   const { costs, gap } = planSums(plan);
   if (isAboveZero(gap)) items.push({ label: w.gap, value: gap, isMissing: true });
   const title = costs.precision === 'exact' ? w.whoPaysTotal(valueText(costs, lang)) : w.whoPays;
-  return { kind: 'chart', shape: 'parts', title, items, caveat: moneyCaveat(plan, lang), note: w.note };
+  const surplus = surplusOf(gap);
+  const sentences = [surplus && w.exceeds(valueText(surplus, lang)), moneyCaveat(plan, lang)];
+  const caveat = sentences.filter(Boolean).join(' ') || undefined;
+  return { kind: 'chart', shape: 'parts', title, items, caveat, note: w.note };
 }
 
 /** Each year's amount, then what has no year if `hasRest`, then the total. */

@@ -41,7 +41,7 @@ function proposal(key: string, minutes: number, slide: TalkSlide, notes: string)
 /** « D’ici fin 2029, nous visons 120 start-up et 10 champions ». A target without a date is due with the plan. */
 function aimsTitle(plan: Plan, lang: Lang): string {
   const targets = mainTargets(plan).slice(0, targetsMax);
-  const all = targets.map((one) => targetText({ ...one, startValue: null }, lang));
+  const all = targets.map((one) => `${valueText(exactValue(one.value, 'number'), lang)}\u00a0${one.wording}`);
   const aims = all.filter((_, at) => at === 0 || all.slice(0, at + 1).join(', ').length <= aimsLengthMax);
   const years = targets.slice(0, aims.length).map(({ due }) => Number(due?.slice(0, 4) ?? plan.years.at(-1)));
   return deckWords.weAim[lang](new Intl.ListFormat(lang).format(aims), Math.max(...years) || null);
@@ -119,7 +119,8 @@ function placeProposal(plan: Plan, lang: Lang): Proposal[] {
   const isDay = opening?.split('-').length === 3;
   const named = name + block.items.map(({ value }) => ` (${valueText(value, lang)})`).join('');
   const title = opening ? w.opens(named, formatPartialDate(opening, lang), isDay) : w.place(named);
-  return [proposal('place', 2, blockSlide(block, title), sentences(title, block.caption))];
+  const slide = { ...blockSlide({ ...block, caption: '' }, title), remark: block.caption ?? '' };
+  return [proposal('place', 2, slide, sentences(title, block.caption))];
 }
 
 function cashOf(lines: readonly FundingLine[]): Value {

@@ -69,6 +69,12 @@ test('the titles say what is asked, what it costs, who else pays and what will e
   assert.doesNotMatch(JSON.stringify(talk), /État/);
 });
 
+test('where the funders bring more than the budget, their slide says so', () => {
+  const talk = talkOf({ ...samplePlan, actions: samplePlan.actions.toSpliced(1, 1) });
+  const { slide } = talk.find(({ key }) => key === 'plan-funders');
+  assert.match(plain(slide.block.caveat), /^Excédent prévu : 180 k€\./);
+});
+
 test('a jury is asked for the label, and reads every funder', () => {
   const talk = talkOf(samplePlan, null, 'en');
   assert.equal(titlesOf(talk)[0], 'We ask you for the label, for a project of €3.3M');
