@@ -143,9 +143,10 @@ function measure(unit: 'share' | 'count' | 'people' | 'time' | 'yes', fr: string
 
 /** What a question may be about, with the start of the ids of the data blocks that suit it. */
 export const blockTopics = {
-  strengths: ['finding-', 'figures', 'champions'],
+  strengths: ['finding-rank', 'finding-speciality', 'finding-champions', 'finding-chain', 'figures'],
+  weaknesses: ['finding-weak-'],
   ecosystem: ['finding-speciality-', 'finding-chain', 'finding-cooperation-', 'landscape', 'map', 'links'],
-  growth: ['finding-growth-', 'finding-champions-', 'origins', 'outcomes-', 'funding'],
+  growth: ['finding-growth-', 'finding-champions-', 'champions', 'origins', 'outcomes-', 'funding'],
   community: ['community'],
   project: ['plan-timeline', 'plan-actions', 'plan-targets'],
   team: ['plan-team', 'plan-board'],

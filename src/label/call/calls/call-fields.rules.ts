@@ -240,6 +240,7 @@ export const frameFields: readonly DraftField[] = [
 
 const topicNames: Readonly<Record<BlockTopic, Said>> = {
   strengths: said('les atouts et les chiffres clés', 'strengths and key figures'),
+  weaknesses: said('les faiblesses', 'weaknesses'),
   ecosystem: said('les secteurs, la carte et les liens', 'sectors, the map and links'),
   growth: said('la croissance et les levées de fonds', 'growth and funding rounds'),
   community: said('la communauté', 'the community'),

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import { type Change, figureChanges, outdatedNumbers, pledgeChanges } from './changes.rules.ts';
+import { type Change, figureChanges, pledgeChanges } from './changes.rules.ts';
 import { noteFigures, pledgeText } from './documents.component.ts';
 import type { NoteFacts } from './facts.queries.ts';
 import { changeWords } from './pledges.messages.ts';
@@ -23,9 +23,8 @@ export function NoteChanges({ lang, note, facts }: Props): VNode {
       before: before && pledgeText(before),
       now: now && pledgeText(now),
     })),
-    ...figureChanges(then, noteFigures(note.project, facts).figures),
+    ...figureChanges(then, noteFigures(facts).figures),
   ];
-  const outdated = outdatedNumbers(note.written, facts.draft.answers);
   const differing = note.pledges.flatMap((one) =>
     one.recorded && isRequest(one) ? pledgeText(one.recorded) : [],
   );
@@ -53,7 +52,6 @@ export function NoteChanges({ lang, note, facts }: Props): VNode {
           {!note.sent && !note.settledAt && <p>{w.review}</p>}
         </Notice>
       )}
-      {outdated.length > 0 && <Notice kind={kind} text={w.outdated(outdated.join(' ; '))} />}
       {differing.length > 0 && (
         <Notice kind={kind} title={w.differs}>
           <ul lang="fr">

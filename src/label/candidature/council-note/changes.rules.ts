@@ -1,4 +1,3 @@
-import type { Frozen } from '../../model/deposit-content.rules.ts';
 import type { CommitmentDraft } from '../commitments/commitment-form.rules.ts';
 import { matchRows } from './matching.rules.ts';
 import { commitmentOf, type NoteContent, rowOf, type Snapshot, termsOf } from './rules.ts';
@@ -29,22 +28,4 @@ export function figureChanges(
       { before: `${label}\u00a0: ${value}`, now: today.find((one) => one.label === label)?.value ?? null },
     ];
   });
-}
-
-function numbersIn(text: string): string[] {
-  return text.replace(/[\u00a0\u202f]/g, ' ').match(/\d+(?: \d{3}(?!\d))*(?:[.,]\d+)?/g) ?? [];
-}
-
-/** The numbers of a text that the dossier's answers also give. */
-export function quotedNumbers(text: string, answers: Frozen['answers']): string[] {
-  const given = new Set(
-    answers.flatMap(({ answer }) => (answer && 'given' in answer ? numbersIn(answer.given) : [])),
-  );
-  return [...new Set(numbersIn(text))].filter((number) => given.has(number));
-}
-
-/** The numbers that a summary took from the answers, which no longer give them. */
-export function outdatedNumbers({ quoted = [] }: Snapshot, answers: Frozen['answers']): string[] {
-  const kept = quotedNumbers(quoted.join('\n'), answers);
-  return quoted.filter((number) => !kept.includes(number));
 }

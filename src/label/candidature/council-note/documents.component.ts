@@ -11,7 +11,6 @@ import { asFacts, type PdfBlock, type PdfDocument } from '#kit/pdf/pdf-document.
 import { sourceLine } from '../../model/rich-answer-text.rules.ts';
 import type { CommitmentDraft } from '../commitments/commitment-form.rules.ts';
 import { PrintedFigures } from '../downloads/figures.component.ts';
-import { quotedNumbers } from './changes.rules.ts';
 import type { NoteFacts } from './facts.queries.ts';
 import {
   actionBlocks,
@@ -199,13 +198,10 @@ function markdownOf(block: PdfBlock): string {
   return 'text' in block ? literal(block.text) : '';
 }
 
-/** The figures that a note with this summary gives today. */
-export function noteFigures(project: string, facts: NoteFacts): Required<Omit<Snapshot, 'pledges'>> {
+/** The figures that a note gives today. */
+export function noteFigures(facts: NoteFacts): Required<Omit<Snapshot, 'pledges'>> {
   const items = figureBlocks(facts).cards.flatMap((block) => (block.kind === 'figures' ? block.items : []));
-  return {
-    figures: items.map(({ label, value }) => ({ label, value })),
-    quoted: quotedNumbers(project, facts.draft.answers),
-  };
+  return { figures: items.map(({ label, value }) => ({ label, value })) };
 }
 
 /** Both documents as texts that a clerk can edit. */
@@ -215,6 +211,6 @@ export function sentNote(note: NoteContent, facts: NoteFacts): SentNote {
     note: noteDocument(note, facts).blocks.map(markdownOf).join('\n\n'),
     text: resolutionText(note, facts),
     pledges: note.pledges.map(rowOf),
-    ...noteFigures(note.project, facts),
+    ...noteFigures(facts),
   };
 }

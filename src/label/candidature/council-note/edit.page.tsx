@@ -35,7 +35,7 @@ function save(
   noteId: string | null,
   sent: Submitted<NoteAnswers>,
 ): ReturnType<typeof saveNote> {
-  const figures = noteFigures(sent.values.project, facts);
+  const figures = noteFigures(facts);
   return saveNote(ctx, viewer, { candidatureId: facts.candidature.id, noteId, figures }, sent);
 }
 

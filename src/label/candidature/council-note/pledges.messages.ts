@@ -15,12 +15,6 @@ export const changeWords = {
     fr: 'Les deux documents reprennent ces changements, sauf dans « Le projet en bref ». Relisez ce texte, puis enregistrez la note.',
     en: 'Both documents include these changes, except in “The project in brief”. Check that text, then save the note.',
   },
-  outdated: {
-    fr: (numbers: string) =>
-      `« Le projet en bref » cite des chiffres qui ne sont plus dans vos réponses : ${numbers}.`,
-    en: (numbers: string) =>
-      `“The project in brief” gives figures that are no longer in your answers: ${numbers}.`,
-  },
   differs: {
     fr: 'Le dossier donne un autre montant ou une autre échéance que la note',
     en: 'The application gives a different amount or date from the note',

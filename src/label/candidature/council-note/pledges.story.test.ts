@@ -3,7 +3,7 @@ import { asVotedBy } from '#council/deliberations/pledges.rules.ts';
 import { type Commitment, commitmentsOf } from '#evidence/public.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { bringToAdvice } from '../../../../test/harness/decision-steps.ts';
-import { gatherPledge, writeAnswer } from '../../../../test/harness/dossier-steps.ts';
+import { gatherPledge } from '../../../../test/harness/dossier-steps.ts';
 import { addLabelled, addPromise } from '../../../../test/harness/life-steps.ts';
 import { sqlOn } from '../../../../test/harness/other-file.ts';
 import { pdfText } from '../../../../test/harness/pdf-text.ts';
@@ -173,12 +173,7 @@ story('an unpriced pledge cites its resolution, and so does its later amount', a
 
 story('a figure that has changed since the note was written is flagged', async (world) => {
   const team = await world.enter('mandate/territory-editor');
-  await writeAnswer(team, base, 'directeur', 'Nous comptons 4 127 emplois.');
-  const note = (await create(team, { project: 'Déjà 4 127 emplois, et 9 999 demain.' })).lacks(
-    changeWords.sinceWritten,
-  );
-  await writeAnswer(team, base, 'directeur', 'Nous comptons 4 300 emplois.');
-  (await team.get(note.path)).shows(filled(changeWords.outdated, '4 127')).lacks(changeWords.sinceWritten);
+  const note = (await create(team)).lacks(changeWords.sinceWritten);
   await sqlOn(
     world,
     `update label.figure_choice set figure_id = null, blank_reason = 'Inconnu' where indicator = 'entreprises'`,

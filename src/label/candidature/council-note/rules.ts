@@ -39,8 +39,6 @@ export interface NoteContent {
 export interface Snapshot {
   readonly pledges: readonly PledgeRow[];
   readonly figures?: readonly { readonly label: string; readonly value: string }[];
-  /** The numbers that its summary shared with the dossier's answers. */
-  readonly quoted?: readonly string[];
 }
 
 export type SentNote = ItemPapers & Snapshot;

@@ -5,7 +5,7 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import type { Item } from '#kit/blocks/block.ts';
 import { exactValue } from '#kit/blocks/value.ts';
 import { formatDay } from '#kit/dates/instant.ts';
-import { formatPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import {
   blockPart,
   type DesignedDocument,
@@ -220,10 +220,8 @@ export function commitmentTable(
   isEarlier = false,
 ): PdfBlock {
   const w = inLang(downloadWords, lang);
-  const lastYearOf = ({ id }: DepositCommitment): PartialDate | null =>
-    (Object.keys(plan?.funding.find((line) => line.id === id)?.amount.byYear ?? {}).at(-1) as
-      | PartialDate
-      | undefined) ?? null;
+  const lastYearOf = ({ id }: DepositCommitment): string | null =>
+    Object.keys(plan?.funding.find((line) => line.id === id)?.amount.byYear ?? {}).at(-1) ?? null;
   const rows = commitments.map((one) => [
     (one.wording[lang] ?? one.wording.fr) +
       (one.target ? `\n${targetText(one.target, lang)}` : '') +
