@@ -8,12 +8,7 @@ import { highlightWords } from './highlights.messages.ts';
 export async function announcedLinks({ ctx, lang, href }: Visit): Promise<VNode[]> {
   const announced = ctx.territory ? await openAnnouncements(ctx, ctx.territory.id) : [];
   return announced.map(({ slug, content }) => (
-    <section
-      key={slug}
-      class="page-section home-section"
-      data-kind="candidature"
-      aria-labelledby={`candidature-${slug}`}
-    >
+    <section key={slug} class="page-section home-section" aria-labelledby={`candidature-${slug}`}>
       <header>
         <h2 id={`candidature-${slug}`}>{content.title[lang]}</h2>
         <a href={href(`/candidatures/${slug}`)}>{highlightWords.candidature[lang]}</a>

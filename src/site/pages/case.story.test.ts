@@ -60,6 +60,8 @@ onPeople(
 
     for (const finding of ['champions-funds', 'chain'])
       (await lead.post(findingsPath, { act: 'keep', finding })).withStatus(200);
+    const opening = (await visitor.get('/')).root.querySelector('.home-section');
+    assert.equal(opening?.getAttribute('data-kind'), 'findings');
     const kept = await visitor.get('/territoire');
     assert.deepEqual(textsOf(kept, '[data-kind=champions] h2, [data-kind=chain] h2'), [
       'Les 5 entreprises les mieux financées ont levé 86 % des fonds connus',

@@ -139,10 +139,6 @@ async function factsFor(ctx: Ctx, page: PageName): Promise<SiteFacts> {
   const town = page === 'territory' ? await mainTown(ctx) : null;
   const hasFindings = page === 'home' && (await keptFindings(ctx)).length > 0;
   if (!isRoot(state, ctx.territory)) return { name, town, hasFindings, runs: ['territory'] };
-  return {
-    runs,
-    town,
-    hasFindings,
-    name: identities.has(null) || identities.has(state.root?.id ?? null) ? name : null,
-  };
+  const isNamed = identities.has(null) || identities.has(state.root?.id ?? null);
+  return { runs, town, hasFindings, name: isNamed ? name : null };
 }

@@ -104,9 +104,7 @@ export async function openAnnouncements(ctx: Ctx, organisationId: string): Promi
       and not exists (select from label.external_call where candidature_id = candidature.id and decision is not null)`.execute(
     ctx.db,
   );
-  return rows.length > 0
-    ? (await listAnnounced(ctx)).filter(({ id }) => rows.some((one) => one.id === id))
-    : [];
+  return (await listAnnounced(ctx)).filter(({ id }) => rows.some((one) => one.id === id));
 }
 
 export interface Supporter {
