@@ -37,7 +37,7 @@ export const labelSamples: Readonly<Record<string, string | null>> = {
   '/candidatures/:slug/dossier/word': '/candidatures/digital-grenoble-repetition/dossier/word',
   '/candidatures/:slug/dossier/plan/import': '/candidatures/digital-grenoble-repetition/dossier/plan/import',
   '/candidatures/:slug/dossier/plan.xlsx': null,
-  '/candidatures/:slug/dossier/plan/point': null,
+  '/candidatures/:slug/dossier/plan/point': '/candidatures/digital-grenoble-repetition/dossier/plan/point',
   // The example has no Word file.
   '/candidatures/:slug/dossier/word/:id': null,
   '/candidatures/:slug/dossier/word/:id/parties': null,

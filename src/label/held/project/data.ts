@@ -5,7 +5,7 @@ export const projectData: DataDeclaration = {
   download: 'candidatures/',
   tables: {
     'label.plan_news': {
-      plain: 'kind status state expected_end results token_hash',
+      plain: 'kind subject_id award_id status state expected_end results token_hash',
       text: 'text',
       people: { recipient_email: { kind: 'outside', erase: { clear: 'recipient_email' }, exported: 'rows' } },
       addressFrom: 'appointed',

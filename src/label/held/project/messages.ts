@@ -62,6 +62,7 @@ export const projectWords = {
   changePlan: { fr: 'Modifier le plan', en: 'Change the plan' },
   change: { fr: 'Plan modifié', en: 'Plan changed' },
   removal: { fr: 'Retrait du plan', en: 'Removed from the plan' },
+  label: { fr: 'Page du label', en: 'The label’s page' },
   audit: { fr: 'Audit du label', en: 'The label’s audit' },
   allYears: { fr: 'Tout le plan', en: 'The whole plan' },
   onCourse: { fr: 'Actions qui avancent comme prévu', en: 'Actions on course' },

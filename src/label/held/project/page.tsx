@@ -170,7 +170,8 @@ async function showProject(
     year: asked === wholePlan || progress.years.length === 0 ? null : year,
   };
   const tabs = tabsOf(view, (await readBaseline(ctx, id))?.number);
-  const file = isExternal ? null : await fileNow(ctx, slug);
+  const isUnderReview = ['in_audit', 'back_in_play', 'suspended'].includes(candidature.state);
+  const file = isUnderReview ? await fileNow(ctx, slug) : null;
   const label = `/candidatures/${renews ?? slug}`;
   return page(
     { ...visit, site: { ...site, record: { opens: () => true, tabs } } },
@@ -187,6 +188,7 @@ async function showProject(
         { path: planPath(slug), label: w.changePlan },
         { path: `${label}/suivi`, label: followUpWords.title[lang] },
         !isExternal && { path: `${label}/dossier/observations`, label: w.audit },
+        !isExternal && { path: label, label: w.label },
       ],
       body: (
         <div class="project">

@@ -7,7 +7,7 @@ import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { FormField, Label } from '#kit/fields/form-field.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
-import type { Visit } from '#kit/http/visit.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
 import { ownDossier } from '../../candidature/candidatures/access.page.ts';
 import type { Candidature } from '../../candidature/candidatures/queries.ts';
 import { labelledSince } from '../../candidature/plan/labelled.queries.ts';
@@ -212,12 +212,12 @@ const correction = fieldScreens({
   refusals: newsRefusals,
 });
 
-function screensOf({ url }: Visit): ActScreens {
-  return url.searchParams.has('nouvelle') ? correction : takingStock;
+/** They are pages of the project, without the application's tabs. */
+function screen(method: 'show' | 'post'): Screen {
+  return (visit) => {
+    const { record: _, ...site } = visit.site;
+    return (visit.url.searchParams.has('nouvelle') ? correction : takingStock)[method]({ ...visit, site });
+  };
 }
 
-export const stockScreens: ActScreens = {
-  ...takingStock,
-  show: (visit) => screensOf(visit).show(visit),
-  post: (visit) => screensOf(visit).post(visit),
-};
+export const stockScreens: ActScreens = { ...takingStock, show: screen('show'), post: screen('post') };

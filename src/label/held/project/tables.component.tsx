@@ -40,6 +40,10 @@ export function numberText(value: number | null, lang: Lang): string {
   return valueText(exactValue(value, 'number'), lang);
 }
 
+function actualText(actual: Value, planned: Value, lang: Lang): string {
+  return actual.amount === 0 && planned.amount === 0 ? '–' : valueText(actual, lang);
+}
+
 /** What was filed, under a value that differs from it. */
 function Filed({
   lang,
@@ -111,7 +115,7 @@ function Dates({ view: { visit, progress }, row }: { view: ProjectView; row: Act
   return (
     <>
       <Period plan={{ ...progress.current, years: progress.years }} action={action} />
-      <small>{period(action)}</small>{' '}
+      <small class="nowrap">{period(action)}</small>{' '}
       <Filed lang={lang} filed={filed && period(filed)} now={period(action)} />
       {expectedEnd && expectedEnd !== action.end && (
         <small>{`${newsWords.expectedEnd[lang]} ${formatShortDate(expectedEnd, lang)}`}</small>
@@ -153,7 +157,7 @@ export function ActionsTable({ view }: { readonly view: ProjectView }): VNode {
             ),
         },
         { head: w.dates, cell: (row) => <Dates view={view} row={row} /> },
-        { head: w.spent, num: true, cell: (row) => valueText(sums(row).spent, lang) },
+        { head: w.spent, num: true, cell: (row) => actualText(sums(row).spent, sums(row).planned, lang) },
         {
           head: w.planned,
           num: true,
@@ -236,7 +240,7 @@ export function FundersTable({ view }: { readonly view: ProjectView }): VNode {
           num: true,
           cell: ({ sums }) => <Planned view={view} filed={sums.filedDue} now={sums.due} />,
         },
-        { head: w.received, num: true, cell: ({ sums }) => valueText(sums.received, lang) },
+        { head: w.received, num: true, cell: ({ sums }) => actualText(sums.received, sums.due, lang) },
         { head: newsWords.state[lang], cell: (row) => <Payment view={view} row={row} sums={row.sums} /> },
       ]}
     />
