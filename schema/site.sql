@@ -155,6 +155,7 @@ CREATE TABLE site.settings (
   time_zone text NOT NULL,
   runs jsonb NOT NULL,
   areas_off jsonb,
+  opens_on_application boolean NOT NULL DEFAULT false,
   PRIMARY KEY (single),
   CHECK (single)
 );

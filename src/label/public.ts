@@ -20,7 +20,7 @@ export { papersSentTo, withheldSupporters } from './candidature/council-note/que
 export { leadersBlock } from './candidature/dossier/embeds/champions.queries.ts';
 export { evidenceSlug } from './candidature/dossier/figures/queries.ts';
 export { closingLabelDrafts } from './candidature/drafting/closing-drafts.queries.ts';
-export { firstApplication } from './candidature/drafting/drafts.queries.ts';
+export { applicationStartPath } from './candidature/drafting/drafts.queries.ts';
 export { unclaimedTerritories } from './candidature/sign-up/queries.ts';
 export { publicSlideNames } from './candidature/slides/queries.ts';
 export { agendaCandidatures } from './candidature/team/council-request.queries.ts';
@@ -39,6 +39,7 @@ export {
 } from './candidature/territories/rules.ts';
 export { examinerPermissions } from './core/permissions.ts';
 export { type TerritoryCommitment, territoryCommitments } from './elsewhere/external/commitments.queries.ts';
+export { currentApplication } from './elsewhere/external/current.queries.ts';
 export { publishedLabelCalls } from './elsewhere/external/office-call.queries.ts';
 export { labelCallsShape } from './elsewhere/external/office-call.rules.ts';
 export { matchApplications } from './elsewhere/external/office-record.rules.ts';

@@ -163,7 +163,7 @@ export class FormField<Value> {
   }
 
   /** Shown only while `other` has one of these values, and always read. */
-  shownWhen(other: string, values: readonly string[]): FormField<Value> {
+  shownWhen(other: string | readonly string[], values: readonly string[]): FormField<Value> {
     const { parts } = this;
     const when = { name: other, is: values };
     return new FormField({

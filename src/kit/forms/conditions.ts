@@ -1,9 +1,9 @@
 // Conditional questions need no script: each condition of a form has a number, the options that meet it carry that
 // number, and `questions.css` hides the question while none of them is chosen.
 
-/** Met while the choice, radio or tick question `name` has one of these values. */
+/** Met while the choice, radio or tick question `name`, or one of several, has one of these values. */
 export interface Condition {
-  readonly name: string;
+  readonly name: string | readonly string[];
   readonly is: readonly string[];
 }
 
@@ -39,7 +39,7 @@ export function numbersMet(
   value: string,
 ): string | undefined {
   const met = conditions.flatMap((one, index) =>
-    one.name === name && one.is.includes(value) ? [index + 1] : [],
+    [one.name].flat().includes(name) && one.is.includes(value) ? [index + 1] : [],
   );
   return met.join(' ') || undefined;
 }

@@ -11,6 +11,8 @@ export const frameWords = {
   noMandate: { fr: 'sans rôle actif', en: 'no active role' },
   workspace: { fr: 'Mon espace', en: 'My workspace' },
   settings: { fr: 'Réglages', en: 'Settings' },
+  whenNeeded: { fr: 'Quand vous en aurez besoin', en: 'When you need them' },
+  switchOn: { fr: 'Activer', en: 'Switch on' },
   workspaceNav: { fr: 'Menu de travail', en: 'Workspace menu' },
   viewSite: { fr: 'Voir le site', en: 'View site' },
   visitorView: { fr: 'Vous voyez le site comme un visiteur.', en: 'You are seeing the site as a visitor.' },

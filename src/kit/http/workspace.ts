@@ -31,6 +31,8 @@ export interface SettingTool extends Link {
   readonly about: Said;
   /** As for a tab. */
   readonly covers?: readonly string[];
+  /** The areas that the menu offers to switch on, by a post to `path`. */
+  readonly offers?: readonly { readonly area: Area; readonly label: Said }[];
 }
 
 /** A page of a record that only the search lists. */
@@ -200,6 +202,8 @@ export const waitingCountsPath = '/mon-espace/en-attente.json';
 /** The side menu as one page shows it. Its paths already have their prefix. */
 export interface WorkspaceMenu {
   readonly entries: readonly MenuEntry[];
+  /** The entries that are folded under the others. */
+  readonly folded: readonly MenuEntry[];
   /** The pages of the current section. */
   readonly tabs: readonly MenuLink[];
   /** The pages that share the current tab, if there are several. */

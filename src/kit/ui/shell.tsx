@@ -2,13 +2,7 @@ import type { VNode } from 'preact';
 import { addressIn, inLang, type Lang } from '../base/i18n.ts';
 import { frameWords } from '../http/messages.ts';
 import type { Visit } from '../http/visit.ts';
-import {
-  type MenuEntry,
-  type MenuLink,
-  viewSitePath,
-  type WorkspaceMenu,
-  waitingCountsPath,
-} from '../http/workspace.ts';
+import { type MenuLink, viewSitePath, type WorkspaceMenu, waitingCountsPath } from '../http/workspace.ts';
 import { iconOf } from './frame/section-icons.ts';
 import { ActingAs, Brand, LanguageSwitch, SignOut } from './frame-parts.tsx';
 import { Icon, type IconName } from './icons/icon.tsx';
@@ -37,14 +31,14 @@ export function shellAttributes({ viewer }: Visit): { readonly class: string } {
 export function ShellHeader({ visit, menu }: Props): VNode {
   return (
     <header class="shell-header">
-      <Brand visit={visit} path="/mon-espace" />
+      <Brand visit={visit} path={menu.entries[0]?.path ?? '/mon-espace'} />
       <button class="shell-menu-button" type="button" popovertarget="shell-menu">
         Menu
       </button>
       {/* A popover on narrow screens only: the style sheet keeps it in view on the others. */}
       <div class="shell-side" id="shell-menu" popover="auto">
         <SiteSearch visit={visit} />
-        <SideMenu visit={visit} entries={menu.entries} />
+        <SideMenu visit={visit} menu={menu} />
         <div class="shell-foot">
           {/* Not through Turbo, which would show its copies of the team's pages. */}
           <form method="post" action={visit.href(viewSitePath)} data-turbo="false">
@@ -85,8 +79,16 @@ function AccountMenu({ visit }: { visit: Visit }): VNode {
   );
 }
 
-function SideMenu({ visit, entries }: { visit: Visit; entries: readonly MenuEntry[] }): VNode {
+function SideMenu({ visit, menu }: Props): VNode {
   const { lang } = visit;
+  const items = menu.entries.map((entry, rank, entries) => (
+    <li key={entry.path}>
+      {entry.group && entry.group !== entries[rank - 1]?.group && (
+        <p class="shell-group">{entry.group[lang]}</p>
+      )}
+      <MenuAnchor lang={lang} link={entry} owner={entry.owner} icon={iconOf(entry)} />
+    </li>
+  ));
   return (
     <nav
       class="shell-menu"
@@ -96,16 +98,41 @@ function SideMenu({ visit, entries }: { visit: Visit; entries: readonly MenuEntr
       data-waiting={frameWords.waiting[lang]}
     >
       <ul>
-        {entries.map((entry, rank) => (
-          <li key={entry.path}>
-            {entry.group && entry.group !== entries[rank - 1]?.group && (
-              <p class="shell-group">{entry.group[lang]}</p>
-            )}
-            <MenuAnchor lang={lang} link={entry} owner={entry.owner} icon={iconOf(entry)} />
+        {items.slice(0, -1)}
+        {menu.folded.length > 0 && (
+          <li>
+            <FoldedPart visit={visit} menu={menu} />
           </li>
-        ))}
+        )}
+        {items.at(-1)}
       </ul>
     </nav>
+  );
+}
+
+/** A button for each area that the reader may switch on, then the folded entries. */
+function FoldedPart({ visit: { lang }, menu }: Props): VNode {
+  const w = inLang(frameWords, lang);
+  const { path = '', offers = [] } = menu.settings.find((one) => one.offers) ?? {};
+  return (
+    <details class="shell-more">
+      <summary>{w.whenNeeded}</summary>
+      {offers.length > 0 && (
+        <form method="post" action={addressIn(lang, path)}>
+          <input type="hidden" name="act" value="switch-on" />
+          {offers.map(({ area, label }) => (
+            <button key={area} type="submit" name="area" value={area}>
+              <Icon name="plus" />
+              <span class="visually-hidden">{w.switchOn} </span>
+              {label[lang]}
+            </button>
+          ))}
+        </form>
+      )}
+      {menu.folded.map((entry) => (
+        <MenuAnchor key={entry.path} lang={lang} link={entry} owner={entry.owner} icon={iconOf(entry)} />
+      ))}
+    </details>
   );
 }
 

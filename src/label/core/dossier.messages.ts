@@ -227,6 +227,6 @@ export const dossierNavWords = {
   outcome: { fr: 'Dépôt et décision', en: 'Submission and decision' },
   mission: { fr: 'L’équipe et le lieu', en: 'The team and the building' },
   progress: { fr: 'Suivi', en: 'Progress' },
-  externalCalls: { fr: 'Appels externes', en: 'External calls' },
+  externalCalls: { fr: 'Nos dossiers de candidature', en: 'Our label applications' },
   challenge: { fr: 'Récuser un expert', en: 'Object to an expert' },
 } as const;

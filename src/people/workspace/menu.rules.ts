@@ -11,7 +11,9 @@ import type {
   WorkspaceMenu,
 } from '#kit/http/workspace.ts';
 import {
+  applicationSections,
   callsAndApplications,
+  foldedSections,
   hostSections,
   leadingSections,
   type SectionName,
@@ -23,6 +25,9 @@ import { tasksByDueDate } from './tasks.rules.ts';
 
 const homePath = '/mon-espace';
 const homeLabel: Said = { fr: 'Accueil', en: 'Home' };
+/** Where the workspace opens on an application, the first page is drawn only at an address that has a query. */
+const tasksPath = `${homePath}?a-traiter`;
+const requestsLabel: Said = { fr: 'Demandes reçues', en: 'Requests received' };
 const settingsPath = '/reglages';
 
 /** A territory's team has headings in its menu, and so has anybody with more sections than this. */
@@ -108,16 +113,13 @@ export function menuAt(pages: readonly MenuPage[], place: Place): WorkspaceMenu 
   const current = pageFinder(pages)(place);
   if (!current && place.isPublic) return null;
   const subjects = subjectsOf(pages);
-  const grouped =
-    subjects.some(({ section }) => section === 'directory') || subjects.length > sectionsWithoutGroups;
+  const has = (name: SectionName): boolean => subjects.some(({ section }) => section === name);
+  const grouped = !has('application') && (has('directory') || subjects.length > sectionsWithoutGroups);
   const entries = (grouped ? inGroups(subjects) : subjects).map(
     ({ section, owner, tabs }): MenuEntry => ({
       section,
       path: tabs[0]?.path ?? homePath,
-      label:
-        section === 'calls' && tabs.some((one) => one.section === 'ownApplications')
-          ? callsAndApplications
-          : sections[section].label,
+      label: labelOf(section, tabs),
       counts: pathsOf(tabs),
       current: tabs.some((one) => one === current),
       group: grouped ? sections[section].group : null,
@@ -127,16 +129,38 @@ export function menuAt(pages: readonly MenuPage[], place: Place): WorkspaceMenu 
   const open = subjects.find((one) => one.tabs.some((page) => page === current));
   const inSettings = current?.kind === 'setting' || /^\/(reglages|mon-compte)/.test(place.path);
   const settings = pages.filter((one) => one.kind === 'setting');
+  const home = fixedEntry(homePath, homeLabel, [homePath], place.path === homePath);
+  const [shown, folded] = has('application') ? aroundApplication(home, entries) : [[home, ...entries], []];
   return {
-    entries: [
-      fixedEntry(homePath, homeLabel, [homePath], place.path === homePath),
-      ...entries,
-      fixedEntry(settingsPath, frameWords.settings, pathsOf(settings), inSettings),
-    ],
+    entries: [...shown, fixedEntry(settingsPath, frameWords.settings, pathsOf(settings), inSettings)],
+    folded,
     settings,
     ...tabsOf(open?.tabs ?? [], current),
     isListed: current?.kind === 'tab' && splitScope(current.path).path.split('?')[0] === place.path,
   };
+}
+
+function labelOf(section: SectionName, tabs: Subject['tabs']): Said {
+  if (section === 'application' && tabs[0]) return tabs[0].label;
+  const hasBoth = section === 'calls' && tabs.some((one) => one.section === 'ownApplications');
+  return hasBoth ? callsAndApplications : sections[section].label;
+}
+
+/** The entries in view and the folded ones, for a team that came for its application. The current one is always in view. */
+function aroundApplication(home: MenuEntry, all: readonly MenuEntry[]): [MenuEntry[], MenuEntry[]] {
+  const isIn = (names: readonly string[], { section }: MenuEntry): boolean => names.includes(section);
+  const first = applicationSections.flatMap((name) => all.filter(({ section }) => section === name));
+  const others = all
+    .filter((one) => !isIn(applicationSections, one))
+    .map((one) => (one.section === 'inbox' ? { ...one, label: requestsLabel } : one));
+  const folded = others.filter((one) => isIn(foldedSections, one) && !one.current);
+  const tasks = { ...home, path: tasksPath, label: sections.inbox.label };
+  return [[...first.toSpliced(1, 0, tasks), ...others.filter((one) => !folded.includes(one))], folded];
+}
+
+/** The page on which this menu's workspace opens, if it is the team's application. */
+export function applicationPath(menu: WorkspaceMenu | undefined): string | undefined {
+  return menu?.entries.find(({ section }) => section === 'application')?.path;
 }
 
 /** A group's tab leads to its first page. */

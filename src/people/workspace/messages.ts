@@ -18,6 +18,7 @@ export const workspaceWords = {
     fr: 'Les dernières modifications de votre équipe s’afficheront ici.',
     en: 'Your team’s latest changes will appear here.',
   },
+  allSettings: { fr: 'Afficher tous les réglages', en: 'Show all settings' },
   showDescriptions: { fr: 'Afficher les descriptions', en: 'Show descriptions' },
   accountAbout: {
     fr: 'Votre nom, votre adresse électronique, vos connexions et vos clés d’accès.',
@@ -75,6 +76,10 @@ export const taskVerbs = [
   { fr: 'Traduire', en: 'Translate' },
   { fr: 'Vérifier', en: 'Check' },
 ] as const;
+
+/** The settings that a team needs for its application. It also sees those of the areas that it has switched on. */
+export const applicationSettings =
+  /^\/(mon-compte|mandats$|site\/(reglages|etat|coordonnees|pages)|territoire\/(perimetre|donnees))/;
 
 /** The groups of the settings page. A setting goes in the first whose pattern matches its path. */
 export const settingGroups = [

@@ -1,4 +1,5 @@
 import { inLang } from '#kit/base/i18n.ts';
+import { areaNames, isOffered } from '#kit/context/areas.ts';
 import { splitScope } from '#kit/context/scope.ts';
 import { frameWords } from '#kit/http/messages.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -7,7 +8,8 @@ import { organisationNameIn } from '#kit/ui/organisation-name.ts';
 import { page } from '#kit/ui/page.tsx';
 import { WaitingCount } from '#kit/ui/shell.tsx';
 import { accountWords } from '../account/messages.ts';
-import { settingGroups, workspaceWords } from './messages.ts';
+import { applicationPath } from './menu.rules.ts';
+import { applicationSettings, settingGroups, workspaceWords } from './messages.ts';
 
 const account: WorkspaceMenu['settings'][number] = {
   kind: 'setting',
@@ -20,7 +22,14 @@ const account: WorkspaceMenu['settings'][number] = {
 /** GET /reglages: every setting that this person's mandates allow, and on request what each is for. */
 export function showSettings(visit: Visit): Response {
   const { lang } = visit;
-  const settings = [account, ...(visit.site.menu?.settings ?? [])];
+  const all = [account, ...(visit.site.menu?.settings ?? [])];
+  const showsAll = !applicationPath(visit.site.menu) || visit.url.searchParams.has('tous');
+  const settings = all.filter(
+    (one) =>
+      showsAll ||
+      applicationSettings.test(splitScope(one.path).path) ||
+      !isOffered({ areasOff: areaNames }, one),
+  );
   const byGroup = Map.groupBy(settings, (one) =>
     settingGroups.find(({ paths }) => paths.test(splitScope(one.path).path)),
   );
@@ -54,6 +63,11 @@ export function showSettings(visit: Visit): Response {
               </div>
             ))}
         </div>
+        {settings.length < all.length && (
+          <p>
+            <a href={visit.href('/reglages?tous')}>{workspaceWords.allSettings[lang]}</a>
+          </p>
+        )}
       </>
     ),
   });

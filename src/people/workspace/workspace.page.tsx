@@ -2,8 +2,11 @@ import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatDay } from '#kit/dates/instant.ts';
+import { redirect } from '#kit/http/answers.ts';
+import { confirmationOf } from '#kit/http/just-saved.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { HostingProblem, Link } from '#kit/http/workspace.ts';
+import { sections } from '#kit/http/workspace-sections.ts';
 import { Icon } from '#kit/ui/icons/icon.tsx';
 import { organisationNameIn } from '#kit/ui/organisation-name.ts';
 import { page } from '#kit/ui/page.tsx';
@@ -13,6 +16,7 @@ import { peopleWords } from '../core/messages.ts';
 import { demoAdvice } from '../sign-in/demo-advice.component.tsx';
 import { type HomeProps, homesWith, type MandateHome } from './home.component.ts';
 import { HostingWarning } from './hosting-warning.component.tsx';
+import { applicationPath } from './menu.rules.ts';
 import { workspaceWords } from './messages.ts';
 import { Recent } from './recent.component.tsx';
 import { Roles } from './roles.component.tsx';
@@ -31,11 +35,15 @@ export function showWorkspace(homesOf: (visit: Visit) => Promise<MandateHome[]>)
     const tools = distinctLinks(homes.flatMap((one) => one.tools));
     const shortcuts = tools.filter((one) => one.kind === 'shortcut');
     const steps = distinctLinks(homes.flatMap((one) => one.firstSteps));
+    const application = applicationPath(visit.site.menu);
+    // An administrator was told at the set-up how to sign in again. A colleague learns it here.
+    const mustRead = administers(visit) ? problems.length > 0 : steps.some((one) => one.isFirst && !one.done);
+    if (application && !mustRead && isPlainOpening(visit)) return redirect(visit, application);
     const isStarting = steps.some((one) => !one.done);
     const roles = <Roles visit={visit} guides={tools.filter((one) => one.kind === 'guide')} />;
     const hasNoTask = advice !== null && homes.every((one) => one.tasks.length === 0);
     return page(visit, {
-      title: w.spaceTitle,
+      title: application ? sections.inbox.label[lang] : w.spaceTitle,
       heading: {
         kicker: [viewer.name && w.spaceLead(viewer.name), formatDay(ctx.now(), lang)]
           .filter(Boolean)
@@ -51,7 +59,7 @@ export function showWorkspace(homesOf: (visit: Visit) => Promise<MandateHome[]>)
               <HostingWarning key={problem.code} lang={lang} problem={problem} />
             ))}
             {hasNoTask && advice}
-            <OwnCards visit={visit} homes={homes} part="summaries" />
+            {!application && <OwnCards visit={visit} homes={homes} part="summaries" />}
             {isStarting && <FirstSteps visit={visit} steps={steps} />}
             <TaskList visit={visit} homes={homes} hidesEmpty={isStarting || hasNoTask} />
             <Figures visit={visit} homes={homes} />
@@ -70,8 +78,17 @@ export function showWorkspace(homesOf: (visit: Visit) => Promise<MandateHome[]>)
   };
 }
 
-async function hostingProblemsFor({ viewer, site }: Visit): Promise<readonly HostingProblem[]> {
-  if (!viewer.mandates.some((one) => one.role === 'administrator')) return [];
+/** Neither a part of the page that was asked for, nor the answer to a form. */
+function isPlainOpening(visit: Visit): boolean {
+  return visit.request.method === 'GET' && visit.url.search === '' && !confirmationOf(visit);
+}
+
+const administers = ({ viewer }: Visit): boolean =>
+  viewer.mandates.some((one) => one.role === 'administrator');
+
+async function hostingProblemsFor(visit: Visit): Promise<readonly HostingProblem[]> {
+  const { site } = visit;
+  if (!administers(visit)) return [];
   const problems = (await site.hostingProblems?.()) ?? [];
   // Anybody can be the administrator of a public demo, and the other problems name the server's paths.
   return site.demo && site.publicDemo ? problems.filter((one) => one.code === 'example') : problems;

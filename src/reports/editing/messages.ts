@@ -67,8 +67,8 @@ export const editWords = {
     en: 'Free-text answers are never published.',
   },
   external: {
-    fr: 'Publier aussi les engagements des appels externes',
-    en: 'Also publish commitments made under external calls',
+    fr: 'Publier aussi les engagements pris pour un appel organisé ailleurs',
+    en: 'Also publish commitments made for a call that is run elsewhere',
   },
   externalHint: {
     fr: 'Leur texte, leur montant, leur état et le titre du dossier deviennent publics.',
@@ -246,7 +246,10 @@ export const publishWords = {
     en: 'These totals, which count confidential data without showing its detail',
   },
   internal: { fr: 'Ces chiffres de gestion', en: 'These internal figures' },
-  external: { fr: 'Les engagements des appels externes', en: 'Commitments made under external calls' },
+  external: {
+    fr: 'Les engagements pris pour un appel organisé ailleurs',
+    en: 'Commitments made for a call that is run elsewhere',
+  },
   frozen: {
     fr: 'Ses textes et ses chiffres ne changeront plus. Vous pourrez publier une édition corrigée ou retirer le rapport, mais pas reprendre les fichiers déjà téléchargés.',
     en: 'Its text and figures will no longer change. You can publish a corrected edition or withdraw the report, but you cannot take back files already downloaded.',

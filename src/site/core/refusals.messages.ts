@@ -86,12 +86,12 @@ export const siteRefusals = {
     en: 'This logo is too big: at most 5,000 pixels wide or high.',
   },
   NOTHING_RUN: {
-    fr: 'Cochez au moins une case : un territoire, un programme ou un conseil.',
-    en: 'Tick at least one box: a territory, a programme or a council.',
+    fr: 'Cochez au moins une case : une candidature, un territoire, un programme ou un conseil.',
+    en: 'Tick at least one box: an application, a territory, a programme or a council.',
   },
   PERIMETER_UNUSED: {
-    fr: 'Pour indiquer un périmètre, cochez « Un territoire ». Sinon, videz ce champ.',
-    en: 'To set an area, tick "A territory". Otherwise, clear this field.',
+    fr: 'Pour indiquer un périmètre, cochez une candidature ou un territoire. Sinon, videz ce champ.',
+    en: 'To set an area, tick an application or a territory. Otherwise, clear this field.',
   },
   ZONE_TOO_EARLY: {
     fr: 'Dans ce fuseau horaire, votre rôle ne commence que demain : vous perdriez votre accès. Réessayez après minuit, heure de ce fuseau.',

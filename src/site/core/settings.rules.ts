@@ -9,7 +9,19 @@ export interface SiteSettings {
   readonly runs: readonly Activity[];
   /** The unticked areas. Absent until the form that asks for them has been sent. */
   readonly unticked?: readonly Area[] | undefined;
+  /** The main territory's workspace opens on its application, with a short menu. */
+  readonly opensOnApplication?: boolean;
 }
+
+/** The areas that an application does not need, each with the page that opens once the menu has switched it on. */
+export const laterAreas = [
+  { area: 'members', path: '/territoire/adherents' },
+  { area: 'events', path: '/territoire/evenements' },
+  { area: 'posts', path: '/actualites' },
+  { area: 'places', path: '/appels' },
+  { area: 'surveys', path: '/territoire/enquetes' },
+  { area: 'reports', path: '/territoire/rapports' },
+] as const satisfies readonly { area: Area; path: string }[];
 
 /** The areas that have a box of their own. The programme and the council follow their activity. */
 export const optionalAreas = [

@@ -15,6 +15,7 @@ export async function storedSettings(ctx: Pick<Ctx, 'db'>): Promise<SiteSettings
     timeZone: row?.time_zone ?? defaultTimeZone,
     runs: row?.runs ?? activities,
     unticked: row?.areas_off ?? undefined,
+    opensOnApplication: row?.opens_on_application ?? false,
   };
 }
 

@@ -34,6 +34,7 @@ export type SiteTables = {
     time_zone: string;
     runs: Jsonb<Activity[]>;
     areas_off: Jsonb<Area[]> | null;
+    opens_on_application: boolean;
   };
   'site.identity': { territory_id: string | null; content: Jsonb<Identity> };
   'site.page_version': {

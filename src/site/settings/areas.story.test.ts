@@ -47,8 +47,8 @@ onEmpty('a territory alone sees nothing of a programme, a council or an unticked
     [settingsWords.email.fr]: 'anna@armor.example',
     [settingsWords.name.fr]: 'Armor',
     [settingsWords.territory.fr]: true,
-    'Enquête annuelle': false,
   });
+  await saveSettings(lead, { [areaField('surveys')]: false });
   await saveForm(lead, '/acteurs/nouveau', { name: 'Algolab', kind: 'startup' });
   assert.partialDeepStrictEqual(await storedRow(world, 'site.settings'), { areas_off: ['surveys'] });
   const off: Area[] = ['programme', 'labels', 'funding', 'international', 'council', 'surveys'];

@@ -12,15 +12,9 @@ import { pictureAccept } from '#kit/files/photo-upload.ts';
 import { frameWords } from '#kit/http/messages.ts';
 import { plainSaid, plainText, urlLinesField } from '../core/fields.component.ts';
 import { type Identity, logoFault } from '../core/identity.rules.ts';
-import {
-  type Activity,
-  activities,
-  type NeededOrganisation,
-  neededOrganisations,
-  optionalAreas,
-} from '../core/settings.rules.ts';
+import { type NeededOrganisation, neededOrganisations, optionalAreas } from '../core/settings.rules.ts';
 import { colourField } from './colour.component.tsx';
-import { areaField, type OrganisationNames } from './form.rules.ts';
+import { areaField, type OrganisationNames, type Purpose, purposes } from './form.rules.ts';
 import { areaWords, settingsWords as w } from './messages.ts';
 
 export const siteNameField: FormField<string> = plainText(w.name, { max: 80 });
@@ -109,7 +103,7 @@ function nameFields(missing: readonly NeededOrganisation[]): FormField<Organisat
 }
 
 interface Activities {
-  readonly runs: readonly Activity[];
+  readonly ticked: readonly Purpose[];
   readonly unticked: readonly Area[];
   readonly names: OrganisationNames;
 }
@@ -120,12 +114,17 @@ export function activityFields(
   missing: readonly NeededOrganisation[],
   territoryHint: Label = w.territoryHint,
 ): FormFields<Activities> {
-  const hints = { territory: territoryHint, programme: w.programmeHint, council: w.councilHint };
-  const runs = ask
-    .ticked(activities, (one) => ask.tick(w[one], { hint: hints[one] }).named(one))
-    .check((ticked) => ticked.length === 0 && 'NOTHING_RUN');
+  const hints = {
+    application: w.applicationHint,
+    territory: territoryHint,
+    programme: w.programmeHint,
+    council: w.councilHint,
+  };
+  const ticked = ask
+    .ticked(purposes, (one) => ask.tick(w[one], { hint: hints[one] }).named(one))
+    .check((chosen) => chosen.length === 0 && 'NOTHING_RUN');
   return {
-    ...ask.section(w.runs, { runs }, { kind: 'group' }),
+    ...ask.section(w.runs, { ticked }, { kind: 'group' }),
     unticked: areaFields(lang),
     ...ask.section(w.names, { names: nameFields(missing) }, { kind: 'group', hint: w.namesHint }),
   };

@@ -1,11 +1,25 @@
 import { type Area, isRoleOffered } from '#kit/context/areas.ts';
 import {
+  activities,
   areasOffOf,
   type NeededOrganisation,
   type NewOrganisation,
   neededOrganisations,
   type SiteSettings,
 } from '../core/settings.rules.ts';
+
+/** What a team can come to do, one box each. */
+export const purposes = ['application', ...activities] as const;
+export type Purpose = (typeof purposes)[number];
+
+/** An application is a territory's. */
+export function settingsFor(ticked: readonly Purpose[]): Pick<SiteSettings, 'runs' | 'opensOnApplication'> {
+  const opensOnApplication = ticked.includes('application');
+  const runs = activities.filter(
+    (one) => ticked.includes(one) || (one === 'territory' && opensOnApplication),
+  );
+  return { runs, opensOnApplication };
+}
 
 export function areaField(area: Area): string {
   return `area-${area}`;

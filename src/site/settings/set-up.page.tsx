@@ -19,7 +19,7 @@ import {
 import { markupFault } from '../core/fields.component.ts';
 import { logoLimits } from '../core/identity.rules.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
-import { neededOrganisations } from '../core/settings.rules.ts';
+import { laterAreas, neededOrganisations } from '../core/settings.rules.ts';
 import { colourField } from './colour.component.tsx';
 import {
   activityFields,
@@ -29,7 +29,7 @@ import {
   siteNameField,
   timeZoneField,
 } from './fields.component.ts';
-import { newOrganisations } from './form.rules.ts';
+import { newOrganisations, settingsFor } from './form.rules.ts';
 import { settingsWords } from './messages.ts';
 import { type SetUp, setUp } from './set-up.actions.ts';
 import { setUpLinkFault } from './set-up.queries.ts';
@@ -42,6 +42,7 @@ const personFields = ask.group({
 
 const areaField: FormField<Pick<SetUp, 'perimeter' | 'abroad'>> = ask
   .group({
+    application: ask.hidden(),
     territory: ask.hidden(),
     perimeter: ask
       .long(settingsWords.perimeter, { hint: perimeterHint, max: 20_000 })
@@ -56,8 +57,8 @@ const areaField: FormField<Pick<SetUp, 'perimeter' | 'abroad'>> = ask
       { kind: 'group', folded: true },
     ),
   })
-  .resolve<Pick<SetUp, 'perimeter' | 'abroad'>>(({ territory, perimeter, city, country }) => {
-    if (perimeter + city + country !== '' && territory === '')
+  .resolve<Pick<SetUp, 'perimeter' | 'abroad'>>(({ application, territory, perimeter, city, country }) => {
+    if (perimeter + city + country !== '' && application + territory === '')
       return refuse({ field: 'perimeter', code: 'PERIMETER_UNUSED' });
     const abroad = readTerritoryAbroad({ city, country });
     if (!abroad.ok) return abroad;
@@ -77,13 +78,13 @@ const form = fieldScreens({
   load: async ({ ctx, params: { token = '' } }) => ({ token, fault: await setUpLinkFault(ctx, token) }),
   fields: ({ lang }, { fault }) => {
     const w = settingsWords;
-    const { runs, unticked, names } = activityFields(lang, neededOrganisations);
-    const rare = { timeZone: timeZoneField(lang), signature: signatureField, unticked, names };
+    const { ticked, names } = activityFields(lang, neededOrganisations);
+    const rare = { timeZone: timeZoneField(lang), signature: signatureField, names };
     const fields = ask.group({
       person: personFields,
       name: siteNameField,
-      runs,
-      area: areaField.shownWhen('territory', ['yes']),
+      ticked,
+      area: areaField.shownWhen(['application', 'territory'], ['yes']),
       ...ask.section(w.moreOptions, rare, { folded: 'always' }),
       homeLabel: homeLabelField.askedIf(false),
       colour: colourField(lang),
@@ -102,13 +103,16 @@ const form = fieldScreens({
       button: w.create,
       crumbs: [{ path: '/', label: w.home }],
       ...(request.method === 'GET' && { data: { 'proposes-zone': 'yes' } }),
-      values: { timeZone: defaultTimeZone, unticked: [] },
+      values: { timeZone: defaultTimeZone },
     };
   },
   act: async ({ ctx, lang }, { token }, { values }) => {
-    const { person, area, name, signature, colour, homeLabel, file, names, ...settings } = values;
+    const { person, area, name, signature, colour, homeLabel, file, names, ticked, timeZone } = values;
+    const onlyApplies = ticked.every((one) => one === 'application');
+    const unticked = onlyApplies ? laterAreas.map((one) => one.area) : [];
+    const settings = { ...settingsFor(ticked), unticked, timeZone };
     const identity = { name, signature, colour, homeLabel };
-    return setUp(ctx, token, {
+    const done = await setUp(ctx, token, {
       ...settings,
       lang,
       person,
@@ -116,10 +120,12 @@ const form = fieldScreens({
       identity: { ...identity, logo: file ? await storeLogo(ctx, file) : undefined },
       organisations: newOrganisations(names, settings, identity.name, []),
     });
+    const next = settings.opensOnApplication ? '/candidatures/externes/nouveau' : '/mon-espace';
+    return done.ok ? ok({ ...done.value, next }) : done;
   },
   refusals: { ...siteRefusals, ...abroadRefusals },
   files: logoLimits,
-  next: () => '/mon-espace',
+  next: ({ next }) => next,
   headers: (visit, { session }) => ({ 'set-cookie': openingCookie(session, visit.site.publicUrl) }),
 });
 

@@ -5,6 +5,7 @@ import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
+import type { Area } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { defaultTimeZone, setTimeZone } from '#kit/dates/instant.ts';
@@ -61,6 +62,20 @@ export async function saveSettings(
   return done;
 }
 
+/** For an area that needs no new organisation. The other settings stay as they are. */
+export async function switchOnArea(ctx: Ctx, viewer: Viewer, area: Area): Promise<void> {
+  await requireEditor(ctx, viewer, 'settings.edit');
+  await runAction(ctx, {
+    allowed: those(sitePermissions, 'settings.edit'),
+    once: null,
+    events: { event: 'settings.saved', subject: settingsTopic, data: { switchedOn: area } },
+    work: async (tx) => {
+      await sql`update site.settings set areas_off = areas_off - ${area}::text`.execute(tx);
+      return ok(null);
+    },
+  });
+}
+
 async function moveEvents(
   tx: Tx,
   { timeZone, keepsEventHours = false }: SettingsChange,
@@ -77,7 +92,7 @@ async function moveEvents(
 /** Writes the settings and creates the organisations, each with a mandate for `holder`. */
 export async function storeSettings(
   tx: Tx,
-  { timeZone, runs, unticked, organisations }: SettingsChange,
+  { timeZone, runs, unticked, opensOnApplication = false, organisations }: SettingsChange,
   holder: { readonly personId: string; readonly grantedBy: string },
   at: Date,
 ): Promise<JournalEvent[]> {
@@ -85,6 +100,7 @@ export async function storeSettings(
     time_zone: timeZone,
     runs: JSON.stringify(runs),
     areas_off: unticked ? JSON.stringify(unticked) : null,
+    opens_on_application: opensOnApplication,
   };
   await tx
     .withTables<SiteTables>()
@@ -96,7 +112,7 @@ export async function storeSettings(
     {
       event: 'settings.saved',
       subject: settingsTopic,
-      data: { timeZone, runs, ...(unticked && { areasOff: [...unticked] }) },
+      data: { timeZone, runs, opensOnApplication, ...(unticked && { areasOff: [...unticked] }) },
     },
   ];
   for (const { name, kind, role } of organisations) {

@@ -5,6 +5,8 @@ import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import { servedFile } from '#kit/files/served-file.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
+import { byField } from '#kit/forms/declare-form.tsx';
+import { redirect } from '#kit/http/answers.ts';
 import { frameWords } from '#kit/http/messages.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
@@ -14,15 +16,14 @@ import { logoLimits } from '../core/identity.rules.ts';
 import { menuPaths } from '../core/menu.rules.ts';
 import { SitePreview } from '../core/preview.component.tsx';
 import { siteRefusals } from '../core/refusals.messages.ts';
-import { activities, neededOrganisations } from '../core/settings.rules.ts';
+import { laterAreas, neededOrganisations } from '../core/settings.rules.ts';
 import { identityOf, siteState } from '../core/site.queries.ts';
 import { activityFields, identityFields, logoField, timeZoneField } from './fields.component.ts';
-import { newOrganisations } from './form.rules.ts';
+import { newOrganisations, purposes, settingsFor } from './form.rules.ts';
 import { settingsWords } from './messages.ts';
-import { saveIdentity, saveSettings, storeLogo } from './settings.actions.ts';
+import { saveIdentity, saveSettings, storeLogo, switchOnArea } from './settings.actions.ts';
 
-/** /site/reglages: what the instance runs, and its time zone. */
-export const settingsScreens: ActScreens = fieldScreens({
+const settingsForm: ActScreens = fieldScreens({
   load: async ({ ctx, viewer }) => {
     await requireEditor(ctx, viewer, 'settings.edit');
     // Investment committees are stored as councils too, and do not count as the instance's.
@@ -46,24 +47,39 @@ export const settingsScreens: ActScreens = fieldScreens({
   },
   page: ({ lang }, { state }) => {
     const w = inLang(settingsWords, lang);
-    const runs = activities.filter((one) =>
-      one === 'territory' ? state.runs.includes(one) : hasArea(state, one),
-    );
+    const ticked = purposes.filter((one) => {
+      if (one === 'application') return state.opensOnApplication;
+      return one === 'territory' ? state.runs.includes(one) : hasArea(state, one);
+    });
     return {
       title: w.settings,
       lead: w.settingsLead,
       button: w.save,
       crumbs: [{ path: '/mon-espace', label: frameWords.workspace[lang] }],
       values: { keepsEventHours: true },
-      saved: { runs, unticked: state.unticked ?? [], timeZone: state.timeZone },
+      saved: { ticked, unticked: state.unticked ?? [], timeZone: state.timeZone },
     };
   },
-  act: ({ ctx, viewer, site }, { existing }, { values: { names, ...settings }, once }) => {
+  act: ({ ctx, viewer, site }, { existing }, { values: { names, ticked, ...others }, once }) => {
+    const settings = { ...others, ...settingsFor(ticked) };
     const organisations = newOrganisations(names, settings, site.identity.name, existing);
     return saveSettings(ctx, viewer, { ...settings, organisations }, once);
   },
   refusals: siteRefusals,
 });
+
+const postSwitchOn: Screen = async (visit) => {
+  const asked = (await visit.form()).text('area');
+  const { area, path } = found(laterAreas.find((one) => one.area === asked));
+  await switchOnArea(visit.ctx, visit.viewer, area);
+  return redirect(visit, path);
+};
+
+/** /site/reglages: what the instance runs, and its time zone. The side menu posts here too. */
+export const settingsScreens: ActScreens = {
+  ...settingsForm,
+  post: byField('act', { 'switch-on': postSwitchOn, '': settingsForm.post }),
+};
 
 /** /territoire/identite: a site's name, signature, colour and logo. */
 export const identityScreens: ActScreens = fieldScreens({

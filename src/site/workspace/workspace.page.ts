@@ -3,7 +3,7 @@ import { listPublishedCalls, newCallPath } from '#intake/public.ts';
 import { isId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { scopedPath, scopeKindOfMandate } from '#kit/context/scope.ts';
-import { may, roles, type Viewer } from '#kit/context/viewer.ts';
+import { type Mandate, may, roles, type Viewer } from '#kit/context/viewer.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -19,7 +19,8 @@ import {
   tab,
   type WorkspaceSource,
 } from '#kit/http/workspace.ts';
-import { firstApplication, labelStarts } from '#label/public.ts';
+import { sections } from '#kit/http/workspace-sections.ts';
+import { applicationStartPath, currentApplication, labelStarts } from '#label/public.ts';
 import { callListings } from '#network/public.ts';
 import { holdersOf } from '#people/public.ts';
 import { directorySize, territoryAbroad, territoryPerimeter, viewsByMonth } from '#register/public.ts';
@@ -28,6 +29,7 @@ import { auditExpiry } from '../core/legal.rules.ts';
 import { menuPaths } from '../core/menu.rules.ts';
 import { type PageName, pages } from '../core/page.rules.ts';
 import { mayEditSite, pageVerbs, type SiteVerb, sitePermissions } from '../core/permissions.ts';
+import { laterAreas } from '../core/settings.rules.ts';
 import { type SiteState, sitePath, siteState } from '../core/site.queries.ts';
 import { technicalWords } from '../guides/messages.ts';
 import { technicalPath } from '../guides/technical.page.tsx';
@@ -43,12 +45,13 @@ import { audienceWords } from '../page-views/messages.ts';
 import { findPage } from '../pages/queries.ts';
 import { siteWords } from '../posts/messages.ts';
 import { listPosts } from '../posts/queries.ts';
-import { checklistWords, settingsWords } from '../settings/messages.ts';
+import { areaWords, checklistWords, settingsWords } from '../settings/messages.ts';
 
 export const workspace: WorkspaceSource = { tools, firstSteps, changes, tasks, figures, happenings };
 
 const words = {
   published: { fr: '· actualité publiée', en: '· news item published' },
+  project: { fr: 'Notre projet', en: 'Our project' },
   views: { fr: 'Pages vues', en: 'Page views' },
   news: { fr: 'Actualités', en: 'News' },
   legal: {
@@ -79,6 +82,27 @@ async function tasks(ctx: Ctx, viewer: Viewer): Promise<Task[]> {
   const { audit } = (await siteState(ctx)).legal;
   if (!audit || auditExpiry(audit) > addDays(civilDay(ctx.now()), auditNoticeDays)) return [];
   return [{ path: legalPaths.audit, label: auditWords.renew, due: auditExpiry(audit) }];
+}
+
+function opensOnApplication(ctx: Ctx, state: SiteState): boolean {
+  return Boolean(state.opensOnApplication && ctx.territory && ctx.territory.id === state.root?.id);
+}
+
+async function applicationTab(ctx: Ctx, { role, organisationId }: Mandate): Promise<Tool> {
+  const { label } = sections.application;
+  const current = await currentApplication(ctx, organisationId);
+  if (!current) return tab('application', await applicationStartPath(ctx, role), label);
+  const root = `/candidatures/${current.slug}`;
+  return current.holdsLabel
+    ? tab('application', `${root}/suivi`, words.project, [root])
+    : tab('application', `${root}/dossier`, label, [root]);
+}
+
+function activitiesTool(state: SiteState): Tool {
+  const offers = laterAreas
+    .filter(({ area }) => state.areasOff.includes(area))
+    .map(({ area }) => ({ area, label: { fr: areaWords[area].fr[0], en: areaWords[area].en[0] } }));
+  return { ...setting('/site/reglages', settingsWords.settings, words.settings), offers };
 }
 
 async function tools(viewer: Viewer, ctx: Ctx): Promise<Tool[]> {
@@ -112,7 +136,10 @@ async function tools(viewer: Viewer, ctx: Ctx): Promise<Tool[]> {
   );
   const legal = (name: 'legal' | 'privacy'): Tool[] =>
     offer(undefined, pageVerbs[name], setting(pages[name].editor, pageNames[name], words[name]));
+  const { acting } = viewer;
+  const applies = acting && opensOnApplication(ctx, state) && may(viewer, sitePermissions, 'page.edit');
   return [
+    ...(applies ? [await applicationTab(ctx, acting)] : []),
     ...offer(territory, 'post.write', shortcut('/actualites/nouvelle', siteWords.write)),
     ...(pagesTab.length > 0 ? [...pagesTab, ...editor('programme')] : programmeTab),
     ...offer(territory, 'post.write', tab('site', '/actualites', words.news, ['/actualites'])),
@@ -121,7 +148,7 @@ async function tools(viewer: Viewer, ctx: Ctx): Promise<Tool[]> {
     ...offer(territory, 'page.edit', tab('site', menuPaths.header, menuWords.title, [menuPaths.footer])),
     ...offer(territory, 'identity.edit', tab('site', '/territoire/identite', settingsWords.identity)),
     ...offer(territory, 'views.keep', tab('site', viewsPath, audienceWords.title)),
-    ...offer(undefined, 'settings.edit', setting('/site/reglages', settingsWords.settings, words.settings)),
+    ...offer(undefined, 'settings.edit', activitiesTool(state)),
     ...legal('legal'),
     ...legal('privacy'),
     ...legalTools.flatMap((tool) => offer(undefined, 'settings.edit', tool)),
@@ -200,11 +227,6 @@ async function firstSteps(ctx: Ctx, viewer: Viewer): Promise<FirstStep[]> {
 
 type Step = readonly [name: keyof typeof checklistWords, path: string, done: boolean];
 
-async function applicationStep(ctx: Ctx, organisationId: string): Promise<Step> {
-  const { path, isStarted } = await firstApplication(ctx, organisationId);
-  return ['application', path, isStarted];
-}
-
 async function stepsOf(ctx: Ctx, viewer: Viewer, state: SiteState): Promise<Step[]> {
   const page = async (name: Exclude<PageName, 'territory' | 'privacy'>, isFilled = false): Promise<Step> => [
     name,
@@ -217,6 +239,8 @@ async function stepsOf(ctx: Ctx, viewer: Viewer, state: SiteState): Promise<Step
   ];
   switch (viewer.acting?.role) {
     case 'territory_lead':
+      // The application has its own steps.
+      if (opensOnApplication(ctx, state)) return [];
       return [
         [
           'perimeter',
@@ -231,7 +255,6 @@ async function stepsOf(ctx: Ctx, viewer: Viewer, state: SiteState): Promise<Step
           (await allFigures(ctx)).some((one) => one.figures.length > 0),
         ],
         ...(await publicSite()),
-        await applicationStep(ctx, viewer.acting.organisationId),
       ];
     case 'programme_office': {
       const hasCall = (await listPublishedCalls(ctx, callListings)).length > 0;

@@ -3,6 +3,7 @@ import type { IconName } from '../icons/icon.tsx';
 
 const sectionIcons: Readonly<Record<MenuEntry['section'], IconName>> = {
   home: 'home',
+  application: 'award',
   company: 'building',
   inbox: 'inbox',
   directory: 'building',

@@ -16,7 +16,7 @@ import type { Crumb } from '#kit/ui/page.tsx';
 import { uninvitableAmong, unsubscribedAmong } from '#people/public.ts';
 import { closedAmong, type StoredActor } from '#register/public.ts';
 import type { Candidature } from '../candidatures/queries.ts';
-import { firstApplication, openDrafts } from '../drafting/drafts.queries.ts';
+import { applicationStartPath, openDrafts } from '../drafting/drafts.queries.ts';
 import { letterWords } from '../letters/messages.ts';
 import { modelField } from '../letters/model/fields.component.ts';
 import { readModel } from '../letters/model/queries.ts';
@@ -97,7 +97,7 @@ async function load(request: Visit, tableOf: TableLoader): Promise<Selection> {
   const addressees = selected.filter((one) => one.group === 'toAsk');
   return {
     drafts,
-    startPath: (await firstApplication(ctx, territoryId)).path,
+    startPath: await applicationStartPath(ctx, visit.viewer.acting?.role),
     candidature,
     model: candidature && (await readModel(ctx, candidature)),
     isTooLarge,

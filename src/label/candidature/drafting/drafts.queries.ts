@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { Role } from '#kit/context/viewer.ts';
 import { openEditions } from '../../call/calls/queries.ts';
 import { candidatureStates } from '../../model/candidature-states.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
@@ -33,18 +34,9 @@ export async function finishedQuestions(
   return new Set(rows.map((row) => row.question));
 }
 
-/** Where a territory starts an application, and whether it ever did. */
-export async function firstApplication(
-  ctx: Ctx,
-  organisationId: string,
-): Promise<{ readonly path: string; readonly isStarted: boolean }> {
-  const { rows } =
-    await sql`select from label.candidature where organisation_id = ${organisationId} limit 1`.execute(
-      ctx.db,
-    );
+/** Where a member of a territory's team goes to start an application. Only the lead may create one. */
+export async function applicationStartPath(ctx: Ctx, role?: Role): Promise<string> {
+  if (role !== 'territory_lead') return '/candidatures/externes';
   const hasOpenCall = hasArea(ctx, 'labels') && (await openEditions(ctx)).length > 0;
-  return {
-    path: hasOpenCall ? '/candidatures/nouvelle' : '/candidatures/externes',
-    isStarted: rows.length > 0,
-  };
+  return hasOpenCall ? '/candidatures/nouvelle' : '/candidatures/externes/nouveau';
 }

@@ -127,19 +127,26 @@ export const newExternalForm: ActScreens = actScreens({
     const when = (source: string): NonNullable<Question['when']> => ({ name: 'source', is: [source] });
     const sources = choicesOf({ typed: w.typed, template: w.template, file: w.file });
     const choices = templates.map(({ key, label }) => ({ value: key, label: label[lang] }));
+    // The menu lists this page only until a team that came for its application has created it.
+    const isFirst = visit.site.menu?.isListed ?? false;
+    const carrier = viewer.acting?.organisationName ?? '';
+    const isAsked = ({ name }: Question): boolean =>
+      !isFirst || ['title', 'callName', 'closes'].includes(name);
     return {
       path: `${externalCallsPath}/nouveau`,
-      title: w.start,
+      title: isFirst ? w.startFirst : w.start,
+      ...(isFirst && { hidden: { carrier } }),
       lead: w.private,
       crumbs: [{ path: externalCallsPath, label: w.title }],
       before: wordFormOffer(visit, `${externalCallsPath}/formulaire`, read),
       values: {
-        carrier: viewer.acting?.organisationName,
+        carrier,
         source: 'typed',
+        ...(isFirst && { title: carrier, source: 'template', template: 'template:ecosystems' }),
         ...(read && { questions: proposedOutline(read.items, lang), wordForm: JSON.stringify(read.labels) }),
       },
       questions: [
-        ...detailQuestions(lang),
+        ...detailQuestions(lang).filter(isAsked),
         { kind: 'radio', name: 'source', label: w.source, hint: w.sourceHint, choices: sources },
         { ...outlineQuestion(lang, read ? 24 : 10), when: when('typed') },
         labelsField,

@@ -3,12 +3,12 @@ import { counted } from '#kit/base/grammar.ts';
 import { pieceRefusals } from '../../candidature/dossier/pieces/messages.ts';
 
 export const externalWords = {
-  title: { fr: 'Nos candidatures externes', en: 'Our external applications' },
+  title: { fr: 'Nos dossiers de candidature', en: 'Our label applications' },
   lead: {
     fr: 'Vos réponses aux appels organisés ailleurs, et leurs engagements. Seule votre équipe les voit.',
     en: 'Your applications to calls that are run elsewhere, and their commitments. Only your team sees them.',
   },
-  none: { fr: 'Aucune candidature externe', en: 'No external applications yet' },
+  none: { fr: 'Aucun dossier de candidature', en: 'No applications yet' },
   noneHint: {
     fr: 'Le responsable du territoire crée un dossier à partir d’un modèle, d’un fichier ou des questions de l’appel.',
     en: 'The territory’s lead starts one from a template, a file or the call’s questions.',
@@ -16,8 +16,8 @@ export const externalWords = {
   startFirst: { fr: 'Préparer une candidature', en: 'Prepare an application' },
   start: { fr: 'Nouveau dossier', en: 'New application' },
   shortcut: {
-    fr: 'Préparer une candidature à un label (appel externe)',
-    en: 'Prepare a label application (external call)',
+    fr: 'Préparer une candidature à un appel organisé ailleurs',
+    en: 'Apply to a call that is run elsewhere',
   },
   create: { fr: 'Créer le dossier', en: 'Create the application' },
   application: { fr: 'Dossier', en: 'Application' },

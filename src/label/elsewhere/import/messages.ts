@@ -123,8 +123,8 @@ export const fileRefusals: Readonly<Record<FileFault['code'], Said>> = {
     en: 'This zip is too large once unpacked: at most 250 MB, 10 MB of it text, and 1,000 documents. Remove some documents on your site, and add them here after the import.',
   },
   NO_DOSSIER: {
-    fr: 'Ce zip ne contient pas le fichier dossier.json de Totem. Envoyez le zip d’un dossier rédigé pour un appel externe. Si c’est le cas, votre site doit être mis à jour.',
-    en: 'This zip does not hold Totem’s dossier.json. Upload the zip of an application to an external call. If it is one, your site needs upgrading.',
+    fr: 'Ce zip ne contient pas le fichier dossier.json de Totem. Envoyez le zip d’un dossier rédigé sur le site Totem de votre territoire. Si c’est le cas, votre site doit être mis à jour.',
+    en: 'This zip does not hold Totem’s dossier.json. Upload the zip of an application written on your territory’s own Totem site. If it is one, your site needs upgrading.',
   },
   SEVERAL_DOSSIERS: {
     fr: 'Ce zip contient plusieurs dossiers. Envoyez-en un seul.',

@@ -145,7 +145,7 @@ function Views({ visit, byView, current }: ViewsProps): VNode {
       {views.map((view) => (
         <a
           key={view}
-          href={visit.href(view === 'miens' ? homePath : `${homePath}?${viewParameter}=${view}`)}
+          href={visit.href(`${homePath}?${viewParameter}=${view}`)}
           aria-current={view === current ? 'true' : undefined}
         >
           {followUpWords[view][lang]} ({formatNumber(byView.get(view)?.length ?? 0, lang)})
