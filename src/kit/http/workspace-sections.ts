@@ -65,19 +65,6 @@ export type SectionName = keyof typeof sections;
 /** Weekly work, which comes first in its group. */
 export const leadingSections: readonly SectionName[] = ['site', 'mail'];
 
-/** The first entries of a menu that has the `application` section. */
-export const applicationSections: readonly SectionName[] = ['application', 'directory', 'site'];
-
-/** Such a menu folds these away, since the application's pages lead to what it needs of them. */
-export const foldedSections: readonly SectionName[] = [
-  'inbox',
-  'people',
-  'mail',
-  'champions',
-  'figures',
-  'ownApplications',
-];
-
 /** A section whose tabs follow those of another. It has its own entry only where that other is switched off. */
 export const hostSections: Readonly<Partial<Record<SectionName, SectionName>>> = {
   missions: 'events',

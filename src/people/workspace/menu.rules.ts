@@ -11,9 +11,7 @@ import type {
   WorkspaceMenu,
 } from '#kit/http/workspace.ts';
 import {
-  applicationSections,
   callsAndApplications,
-  foldedSections,
   hostSections,
   leadingSections,
   type SectionName,
@@ -29,6 +27,9 @@ const homeLabel: Said = { fr: 'Accueil', en: 'Home' };
 const tasksPath = `${homePath}?a-traiter`;
 const requestsLabel: Said = { fr: 'Demandes reçues', en: 'Requests received' };
 const settingsPath = '/reglages';
+
+const applicationSections = ['application', 'directory', 'site'];
+const foldedSections = ['inbox', 'people', 'mail', 'champions', 'figures', 'ownApplications'];
 
 /** A territory's team has headings in its menu, and so has anybody with more sections than this. */
 const sectionsWithoutGroups = 8;
@@ -148,12 +149,11 @@ function labelOf(section: SectionName, tabs: Subject['tabs']): Said {
 
 /** The entries in view and the folded ones, for a team that came for its application. The current one is always in view. */
 function aroundApplication(home: MenuEntry, all: readonly MenuEntry[]): [MenuEntry[], MenuEntry[]] {
-  const isIn = (names: readonly string[], { section }: MenuEntry): boolean => names.includes(section);
   const first = applicationSections.flatMap((name) => all.filter(({ section }) => section === name));
   const others = all
-    .filter((one) => !isIn(applicationSections, one))
+    .filter((one) => !first.includes(one))
     .map((one) => (one.section === 'inbox' ? { ...one, label: requestsLabel } : one));
-  const folded = others.filter((one) => isIn(foldedSections, one) && !one.current);
+  const folded = others.filter((one) => foldedSections.includes(one.section) && !one.current);
   const tasks = { ...home, path: tasksPath, label: sections.inbox.label };
   return [[...first.toSpliced(1, 0, tasks), ...others.filter((one) => !folded.includes(one))], folded];
 }

@@ -38,7 +38,8 @@ export function showWorkspace(homesOf: (visit: Visit) => Promise<MandateHome[]>)
     const application = applicationPath(visit.site.menu);
     // An administrator was told at the set-up how to sign in again. A colleague learns it here.
     const mustRead = administers(visit) ? problems.length > 0 : steps.some((one) => one.isFirst && !one.done);
-    if (application && !mustRead && isPlainOpening(visit)) return redirect(visit, application);
+    const isPlainOpening = visit.request.method === 'GET' && !visit.url.search && !confirmationOf(visit);
+    if (application && isPlainOpening && !mustRead) return redirect(visit, application);
     const isStarting = steps.some((one) => !one.done);
     const roles = <Roles visit={visit} guides={tools.filter((one) => one.kind === 'guide')} />;
     const hasNoTask = advice !== null && homes.every((one) => one.tasks.length === 0);
@@ -76,11 +77,6 @@ export function showWorkspace(homesOf: (visit: Visit) => Promise<MandateHome[]>)
       ),
     });
   };
-}
-
-/** Neither a part of the page that was asked for, nor the answer to a form. */
-function isPlainOpening(visit: Visit): boolean {
-  return visit.request.method === 'GET' && visit.url.search === '' && !confirmationOf(visit);
 }
 
 const administers = ({ viewer }: Visit): boolean =>

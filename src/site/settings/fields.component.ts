@@ -24,7 +24,7 @@ export const signatureField: FormField<Said | undefined> = plainSaid(w.signature
   max: 120,
 }).or(undefined);
 
-export const homeLabelField: FormField<Said | undefined> = plainSaid(w.homeLabel, { max: 30 }).or(undefined);
+const homeLabelField: FormField<Said | undefined> = plainSaid(w.homeLabel, { max: 30 }).or(undefined);
 
 type TypedIdentity = Omit<Identity, 'logo' | 'menus'>;
 

@@ -4,7 +4,7 @@ import { de } from '#kit/base/grammar.ts';
 export const settingsWords = {
   setUp: { fr: 'Installer votre site', en: 'Set up your site' },
   setUpLead: { fr: 'Vous pourrez tout modifier ensuite.', en: 'You can change all of this later.' },
-  moreOptions: { fr: 'Fuseau horaire et autres options', en: 'Time zone and other options' },
+  moreOptions: { fr: 'Logo, couleur et autres options', en: 'Logo, colour and other options' },
   otherTexts: { fr: 'Slogan et libellé de l’accueil', en: 'Tagline and home page label' },
   create: { fr: 'Créer le site', en: 'Create the site' },
   linkClosed: { fr: 'Ce lien d’installation n’est plus valable', en: 'This set-up link is no longer valid' },

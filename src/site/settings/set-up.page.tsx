@@ -23,7 +23,6 @@ import { laterAreas, neededOrganisations } from '../core/settings.rules.ts';
 import { colourField } from './colour.component.tsx';
 import {
   activityFields,
-  homeLabelField,
   logoField,
   signatureField,
   siteNameField,
@@ -85,10 +84,11 @@ const form = fieldScreens({
       name: siteNameField,
       ticked,
       area: areaField.shownWhen(['application', 'territory'], ['yes']),
-      ...ask.section(w.moreOptions, rare, { folded: 'always' }),
-      homeLabel: homeLabelField.askedIf(false),
-      colour: colourField(lang),
-      file: logoField,
+      ...ask.section(
+        w.moreOptions,
+        { ...rare, colour: colourField(lang), file: logoField },
+        { folded: 'always' },
+      ),
     });
     // Without a valid link nothing is read, and the form comes back with what was typed.
     return fault
@@ -107,18 +107,17 @@ const form = fieldScreens({
     };
   },
   act: async ({ ctx, lang }, { token }, { values }) => {
-    const { person, area, name, signature, colour, homeLabel, file, names, ticked, timeZone } = values;
+    const { person, area, name, signature, colour, file, names, ticked, timeZone } = values;
     const onlyApplies = ticked.every((one) => one === 'application');
     const unticked = onlyApplies ? laterAreas.map((one) => one.area) : [];
     const settings = { ...settingsFor(ticked), unticked, timeZone };
-    const identity = { name, signature, colour, homeLabel };
     const done = await setUp(ctx, token, {
       ...settings,
       lang,
       person,
       ...area,
-      identity: { ...identity, logo: file ? await storeLogo(ctx, file) : undefined },
-      organisations: newOrganisations(names, settings, identity.name, []),
+      identity: { name, signature, colour, logo: file ? await storeLogo(ctx, file) : undefined },
+      organisations: newOrganisations(names, settings, name, []),
     });
     const next = settings.opensOnApplication ? '/candidatures/externes/nouveau' : '/mon-espace';
     return done.ok ? ok({ ...done.value, next }) : done;

@@ -93,9 +93,8 @@ async function applicationTab(ctx: Ctx, { role, organisationId }: Mandate): Prom
   const current = await currentApplication(ctx, organisationId);
   if (!current) return tab('application', await applicationStartPath(ctx, role), label);
   const root = `/candidatures/${current.slug}`;
-  return current.holdsLabel
-    ? tab('application', `${root}/suivi`, words.project, [root])
-    : tab('application', `${root}/dossier`, label, [root]);
+  if (current.holdsLabel) return tab('application', `${root}/suivi`, words.project, [root]);
+  return tab('application', `${root}/dossier`, label, [root]);
 }
 
 function activitiesTool(state: SiteState): Tool {

@@ -130,8 +130,7 @@ export const newExternalForm: ActScreens = actScreens({
     // The menu lists this page only until a team that came for its application has created it.
     const isFirst = visit.site.menu?.isListed ?? false;
     const carrier = viewer.acting?.organisationName ?? '';
-    const isAsked = ({ name }: Question): boolean =>
-      !isFirst || ['title', 'callName', 'closes'].includes(name);
+    const later = isFirst ? ['carrier', 'organiser', 'closesAt'] : [];
     return {
       path: `${externalCallsPath}/nouveau`,
       title: isFirst ? w.startFirst : w.start,
@@ -146,7 +145,7 @@ export const newExternalForm: ActScreens = actScreens({
         ...(read && { questions: proposedOutline(read.items, lang), wordForm: JSON.stringify(read.labels) }),
       },
       questions: [
-        ...detailQuestions(lang).filter(isAsked),
+        ...detailQuestions(lang).filter(({ name }) => !later.includes(name)),
         { kind: 'radio', name: 'source', label: w.source, hint: w.sourceHint, choices: sources },
         { ...outlineQuestion(lang, read ? 24 : 10), when: when('typed') },
         labelsField,
