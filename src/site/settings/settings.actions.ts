@@ -63,8 +63,7 @@ export async function saveSettings(
 }
 
 /** For an area that needs no new organisation. The other settings stay as they are. */
-export async function switchOnArea(ctx: Ctx, viewer: Viewer, area: Area): Promise<void> {
-  await requireEditor(ctx, viewer, 'settings.edit');
+export async function switchOnArea(ctx: Ctx, area: Area): Promise<void> {
   await runAction(ctx, {
     allowed: those(sitePermissions, 'settings.edit'),
     once: null,

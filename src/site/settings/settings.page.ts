@@ -1,12 +1,12 @@
 import { h } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
+import { ok } from '#kit/base/result.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import { ask } from '#kit/fields/ask.ts';
-import { fieldScreens } from '#kit/fields/field-form.ts';
+import { fieldForm, fieldScreens } from '#kit/fields/field-form.ts';
 import { servedFile } from '#kit/files/served-file.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { byField } from '#kit/forms/declare-form.tsx';
-import { redirect } from '#kit/http/answers.ts';
 import { frameWords } from '#kit/http/messages.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
@@ -68,17 +68,24 @@ const settingsForm: ActScreens = fieldScreens({
   refusals: siteRefusals,
 });
 
-const postSwitchOn: Screen = async (visit) => {
-  const asked = (await visit.form()).text('area');
-  const { area, path } = found(laterAreas.find((one) => one.area === asked));
-  await switchOnArea(visit.ctx, visit.viewer, area);
-  return redirect(visit, path);
-};
+const switchOnForm = fieldForm({
+  load: ({ ctx, viewer }) => requireEditor(ctx, viewer, 'settings.edit'),
+  fields: { area: ask.hidden() },
+  form: ({ lang }) => ({ path: '/site/reglages', button: frameWords.switchOn[lang] }),
+  act: async ({ ctx }, _, { values }) => {
+    const { area, path } = found(laterAreas.find((one) => one.area === values.area));
+    await switchOnArea(ctx, area);
+    return ok(path);
+  },
+  refusals: {},
+  next: (path) => path,
+  back: () => '/site/reglages',
+});
 
 /** /site/reglages: what the instance runs, and its time zone. The side menu posts here too. */
 export const settingsScreens: ActScreens = {
   ...settingsForm,
-  post: byField('act', { 'switch-on': postSwitchOn, '': settingsForm.post }),
+  post: byField('act', { 'switch-on': switchOnForm.postOn(settingsForm.show), '': settingsForm.post }),
 };
 
 /** /territoire/identite: a site's name, signature, colour and logo. */
