@@ -42,7 +42,6 @@ import { benchmarkRoutes } from './observatory/benchmark/routes.ts';
 import { chartsRoutes } from './observatory/charts/routes.ts';
 import { allowingTiles } from './observatory/charts/tile-policy.page.ts';
 import { dashboardsRoutes } from './observatory/dashboards/routes.ts';
-import type { FindingsOffer, FollowPerimeter } from './observatory/findings/offers.component.tsx';
 import { findingRoutes } from './observatory/findings/routes.ts';
 import { openDataRoutes } from './observatory/open-data/routes.ts';
 import { reconciliationRoutes } from './observatory/reconciliation/routes.ts';
@@ -64,7 +63,10 @@ export function registerRoutes(
   findRuleSets: FindRuleSets = async () => [],
   historySources: HistorySources = [],
   findCohorts: FindCohorts = async () => new Map(),
-  findings: { readonly offers: readonly FindingsOffer[]; readonly follow: FollowPerimeter } = {
+  findings: {
+    readonly offers: Parameters<typeof findingRoutes>[0];
+    readonly follow: Parameters<typeof perimeterOffer>[0];
+  } = {
     offers: [],
     follow: async () => {},
   },

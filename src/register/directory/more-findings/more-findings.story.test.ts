@@ -121,7 +121,7 @@ story('a draft application on the same places takes the wider perimeter', async 
 onPeople('a neighbour’s rounds come from the kept file, and no round is counted twice', async (world) => {
   const lead = await leadInGrenoble(world);
   const rows = [...nationalCompanies(10), ['Quartzine', 'Crolles']].map(
-    (one) => `${one.join(';')};12/03/2025;2 M€`,
+    (one) => `${one.join(';')};25/03/2025;2 M€`,
   );
   await importPublicList(lead, ['Entreprise;Ville;Date de la levée;Montant levé', ...rows].join('\n'));
   assert.equal((await storedRows(world, 'register.company_fact')).length, 10);
