@@ -33,6 +33,7 @@ import { inclusionContent, inclusionReasons } from '#register/actors/model/inclu
 import { perimeterCodes } from '#register/actors/places/perimeter.queries.ts';
 import { importWords } from '#register/actors/sources/messages.ts';
 import { takeImportTurn } from './batches/job.page.ts';
+import { askAboutLaureates, askAboutRanks, looksNational } from './benchmark/questions.rules.ts';
 import { askAidInTotals } from './changes/aid-in-totals.rules.ts';
 import { askLaterRefusals } from './changes/mail-refusals.queries.ts';
 import { isPublicFile, withOwnSlugsOnly, withPublicSources } from './changes/other-site.rules.ts';
@@ -55,7 +56,7 @@ import { importCrumbs, importsPath, ownImport } from './layout.page.tsx';
 import { askLinkTargets, proposeLinks } from './links/questions.page.ts';
 import { applyAsPreviewed, previewAsks } from './national/apply.page.ts';
 import { nationalWords } from './national/messages.ts';
-import { looksNational, nationalParts, saveSentSource, sourceFields } from './national/source.page.tsx';
+import { nationalParts, saveSentSource, sourceFields } from './national/source.page.tsx';
 import { finalColumns, withLeftOver, withPrivateColumns } from './new-columns.rules.ts';
 import { perimeterOffer } from './perimeter/offer.page.tsx';
 import { askPerimeter } from './perimeter/questions.rules.ts';
@@ -150,6 +151,8 @@ async function reviewList(
     await askDefaultKind(review);
     await askAidInTotals(review);
     askLinkTargets(review);
+    await askAboutRanks(review);
+    askAboutLaureates(review, one.fileName, one.source.title);
   }
   await askVisibility(review, citesPublicSource(one.source));
   const perimeter = await perimeterCodes(ctx);

@@ -20,6 +20,7 @@ import { importWords } from '#register/actors/sources/messages.ts';
 import { hasBenchmark } from '#register/observatory/benchmark/queries.ts';
 import { importProgressPage, jobOnImport } from './batches/job.page.ts';
 import { benchmarkNotice } from './benchmark/notice.component.tsx';
+import { listResult } from './benchmark/result.component.tsx';
 import { amountTotals } from './changes/amount-totals.queries.ts';
 import { Closed } from './changes/closed.component.tsx';
 import { isContactColumn } from './changes/contacts.rules.ts';
@@ -109,6 +110,7 @@ async function drawImport(visit: Visit, one: ImportNow): Promise<Response> {
       <>
         <SameFile visit={visit} before={before} />
         {await benchmarkNotice(visit, one)}
+        {one.state === 'applied' && (await listResult(visit, one))}
         {one.state === 'applied' && (await logoOffer(visit))}
         {judged !== null && !one.holdsFacts && (await drawJudged(visit, one, judged))}
         <ImportSource visit={visit} one={one} />

@@ -33,6 +33,7 @@ import { importFaultWords, importWords } from '#register/actors/sources/messages
 import { listedSources } from '#register/actors/sources/queries.ts';
 import { importProgressPage, jobOnImport, takeImportTurn } from './batches/job.page.ts';
 import { benchmarkNotice } from './benchmark/notice.component.tsx';
+import { importResult } from './benchmark/result.component.tsx';
 import { faultsOf } from './choice-faults.messages.ts';
 import { actorsTargetOf } from './choices.actions.ts';
 import { draftChoices, earlierChoices } from './choices.queries.ts';
@@ -351,6 +352,8 @@ export const previewForm: ActScreens = actScreens({
     const choices = upload && (await draftChoices(ctx.db, upload));
     const blockers = draft.state === 'applied' ? await undoBlockers(ctx.db, id) : null;
     const changes = [await headlineTable(visit, draft.plan?.headline), await versionSummary(visit, draft)];
+    if (draft.state === 'applied')
+      changes.unshift(await importResult(visit, { id, changesDirectory: draft.standing > 0 }));
     const benchmark = await benchmarkNotice(visit, { id, state: draft.state, source: draft.source });
     return { ...draft, upload, choices, blockers, changes, benchmark };
   },

@@ -27,6 +27,7 @@ import { mappedColumns } from './actors-target.rules.ts';
 import { keepPlan } from './batches/kept-plan.actions.ts';
 import { storeRows } from './batches/stored-rows.actions.ts';
 import { keepBenchmark } from './benchmark/actions.ts';
+import { listInclusion } from './benchmark/questions.rules.ts';
 import { countList } from './benchmark/rules.ts';
 import { listCellWriter, withAidNote } from './changes/aid-in-totals.rules.ts';
 import { actorsTargetOf, rowsOfFile, storeChoices } from './choices.actions.ts';
@@ -102,7 +103,7 @@ export async function planWithChoices(
   const marked = columns.map((column) =>
     column.field === 'name' ? { ...column, replaces, corrects } : column,
   );
-  const chosen = { columns: marked, defaultKind, defaultInclusion: choices.answers['inclusion'] || null };
+  const chosen = { columns: marked, defaultKind, defaultInclusion: listInclusion(choices) };
   return { plan: await planOfImport(ctx, draft, chosen, rows, { advance }), chosen };
 }
 
@@ -133,7 +134,11 @@ export async function judgeImport(
     steps += count;
     reportProgress(ctx, 'checking', steps, 3 * kept.length);
   };
-  const kept = choices.columns.some(({ keep }) => keep) ? await all.where(rowFilter(choices.columns)) : all;
+  const isKept =
+    choices.answers['ownRows'] === 'count'
+      ? () => false
+      : choices.columns.some(({ keep }) => keep) && rowFilter(choices.columns);
+  const kept = isKept ? await all.where(isKept) : all;
   const { plan, chosen } = await planWithChoices(ctx, draft, { target, choices, rows: kept, all }, advance);
   const gain = await listGain(ctx, civilDay(ctx.now()), plan, chosen.columns);
   const terms = { ...chosen, source: draft.source, ownKinds: await kindsOfWords(ctx, chosen.columns) };
@@ -141,6 +146,7 @@ export async function judgeImport(
     writtenRows(all, { target, choices }, chosen.columns),
     terms,
     civilDay(ctx.now()),
+    choices.answers['summed'],
   );
   const idOf = actorIds(orderedIds(ctx.now()));
   const event = { event: 'import.judged', subject: `register/import/${id}`, data: { ...plan.counts } };

@@ -25,11 +25,11 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { givenSource, listSourceQuestions } from '#register/actors/sources/form.page.ts';
 import { importFaultWords, importWords } from '#register/actors/sources/messages.ts';
+import { looksNational } from './benchmark/questions.rules.ts';
 import { actorsTargetOf, formatOf, rowsOfFile, unpackedSheets } from './choices.actions.ts';
 import { proposeChoices } from './choices.rules.ts';
 import { FactsLayouts, FileNotes, SameFile } from './file-notes.component.tsx';
 import { importCrumbs, importsPath } from './layout.page.tsx';
-import { looksNational } from './national/source.page.tsx';
 import { perimeterOffer } from './perimeter/offer.page.tsx';
 import {
   draftOfFile,

@@ -44,7 +44,9 @@ function additionOf({ list, own }: Comparison, wider: ReadonlySet<string>): Addi
 
 /** Those that add most first. Two lists are never added. */
 export function nearbyPlaces(comparisons: readonly Comparison[]): NearbyPlace[] {
-  const real = comparisons.filter(({ places }) => places.length > 0);
+  const real = comparisons.filter(
+    ({ places, list }) => places.length > 0 && list.counts.subject !== 'organisations',
+  );
   const inside = new Set(real[0]?.places.flatMap(({ communes }) => communes));
   const most = ({ additions }: NearbyPlace): number => Math.max(...additions.map((one) => one.companies));
   return [...groupsAround(inside)]

@@ -28,7 +28,7 @@ import { readRow } from '../read-row.rules.ts';
 /** Lower than for a profile: no perimeter tells namesakes apart here, and a row without a town lowers its place's figures. */
 const largestShare = 0.8;
 
-function placeOf({ communeCode, country }: RowLocation): string | null {
+export function placeOf({ communeCode, country }: RowLocation): string | null {
   if (communeCode) return foldDistrict(communeCode);
   return country && isAbroad(country) ? 'abroad' : null;
 }

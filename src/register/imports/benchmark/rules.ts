@@ -11,10 +11,13 @@ import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts
 import {
   type CountedList,
   countCompanies,
+  countOrganisations,
   coversCountry,
   type ListCounts,
   type ListedCompany,
+  tallyOf,
   toDate,
+  withColumn,
 } from '#register/observatory/benchmark/counts.rules.ts';
 import { listedAmounts } from '#register/observatory/benchmark/hidden.rules.ts';
 import { raisedCode } from '../column-values.rules.ts';
@@ -27,6 +30,7 @@ import {
   type NationalFile,
   nationalLocations,
 } from './companies.rules.ts';
+import { rowsOfList } from './rows.rules.ts';
 
 type Rows = Iterable<ChosenRow>;
 type ListTerms = Pick<ImportTerms, 'columns' | 'defaultKind' | 'source' | 'ownKinds'>;
@@ -68,7 +72,13 @@ function raisedInRows(funds: FileCompany['funds']): Record<string, number> {
   return raised;
 }
 
-export async function countList(rows: Rows, terms: ListTerms, today: string): Promise<CountedList | null> {
+/** By its companies, unless most of its organisations are something else. `summed` is the heading of a column to add up. */
+export async function countList(
+  rows: Rows,
+  terms: ListTerms,
+  today: string,
+  summed?: string,
+): Promise<CountedList | null> {
   const { columns, defaultKind } = terms;
   const locations = await nationalLocations(rows, columns);
   if (!locations) return null;
@@ -80,7 +90,22 @@ export async function countList(rows: Rows, terms: ListTerms, today: string): Pr
   for await (const { cells } of withPauses(areStartups ? rows : []))
     areStartups &&= ['startup', 'academic'].includes(defaultKindOf(cells, columns, defaultKind) ?? '');
   const subject = areStartups ? 'startups' : 'companies';
-  return countFile({ rows, locations, today, fundsOf }, terms, subject, raisedInRows);
+  const file = { rows, locations, today, fundsOf };
+  const ofCompanies = await countFile(file, terms, subject, raisedInRows);
+  const column = summed
+    ? columns.find(({ heading, figure }) => heading === summed && !figure?.confidential)
+    : undefined;
+  const companies = ofCompanies
+    ? tallyOf(ofCompanies.counts).companies + ofCompanies.counts.unplaced.companies
+    : 0;
+  if (!column && 2 * companies >= locations.size) return ofCompanies;
+  const listed = await rowsOfList(file, columns, column?.index ?? -1);
+  const counted =
+    ofCompanies && 2 * companies >= listed.length
+      ? ofCompanies
+      : { counts: countOrganisations(listed), amounts: [] };
+  if (counted !== ofCompanies && !coversCountry(listed.map(({ place }) => place))) return ofCompanies;
+  return column ? { ...counted, counts: withColumn(counted.counts, column.heading, listed) } : counted;
 }
 
 /** Two rounds with one key are the same, unless one is marked as separate. */

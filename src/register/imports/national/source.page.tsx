@@ -12,7 +12,6 @@ import type { Review } from '#kit/imports/review.ts';
 import { perimeterCodes } from '#register/actors/places/perimeter.queries.ts';
 import { importFaultWords, importWords } from '#register/actors/sources/messages.ts';
 import { sourceFaults, sourceOf, withOwnFile } from '#register/actors/sources/rules.ts';
-import { nationalLocations } from '../benchmark/companies.rules.ts';
 import { isOwnFile } from '../changes/edits.queries.ts';
 import { columnsOf, locationReader } from '../perimeter/questions.rules.ts';
 import type { ImportNow } from '../queries.ts';
@@ -29,14 +28,6 @@ const labels = {
 const keys = Object.keys(labels) as (keyof typeof labels)[];
 
 export const sourceFields: readonly string[] = keys.map((key) => `source-${key}`);
-
-const sampledRows = 5_000;
-
-export async function looksNational(file: Pick<Review, 'target' | 'choices' | 'rows'>): Promise<boolean> {
-  const step = Math.ceil(file.rows.length / sampledRows);
-  const sample = file.rows.filter(({ line }) => line % step === 0);
-  return (await nationalLocations(sample, columnsOf(file))) !== null;
-}
 
 function SourceFields({ lang, one, field }: { lang: Lang; one: ImportNow; field: FieldState }): VNode {
   const w = inLang(importWords, lang);

@@ -16,6 +16,8 @@ export const comparisonPath = '/acteurs/comparaison';
 export interface Benchmark {
   /** The same for every version of a list. */
   readonly key: string;
+  /** Several if its file was imported twice. */
+  readonly importIds?: readonly string[];
   readonly source: Pick<ImportSource, 'title' | 'publisher'>;
   /** When it was published, or else read. */
   readonly day: string;

@@ -15,7 +15,16 @@ export interface Sum {
   readonly largest: number;
 }
 
+/** Of the column that the team named. `blank` rows have no value, and are not taken for zero. */
+export interface ColumnSum {
+  readonly total: number;
+  readonly known: number;
+  readonly blank: number;
+}
+
 export interface Tally {
+  summed?: ColumnSum;
+  /** Or organisations, if that is the list's subject. */
   companies: number;
   /** By the tag's position in the list's `tags`. */
   readonly tags: Record<string, number>;
@@ -35,8 +44,10 @@ interface SpreadCompany {
 }
 
 export interface ListCounts {
-  /** What the list's organisations are: the team said that they are start-ups, or they are there for a round. */
-  readonly subject: 'startups' | 'companies' | 'funded';
+  /** What the list's organisations are: the team said that they are start-ups, they are there for a round, or they are not companies. */
+  readonly subject: 'startups' | 'companies' | 'funded' | 'organisations';
+  /** The heading of the column that is summed. */
+  readonly column?: string;
   readonly tags: readonly Tag[];
   readonly communes: Readonly<Record<string, Tally>>;
   /** The companies that one commune's tally cannot hold. Absent from counts that took each row for a company. */
@@ -58,6 +69,12 @@ export interface ListedCompany {
   readonly raised: Record<string, number>;
 }
 
+/** An organisation in one town, with its value in the summed column. */
+export interface ListedRow {
+  readonly place: string | null;
+  readonly value: number | null;
+}
+
 /** A company's part in a sum. Its keys stand for its names and its SIREN. */
 export interface ListedAmount {
   readonly keys: readonly string[];
@@ -75,7 +92,11 @@ export function emptyTally(): Tally {
   return { companies: 0, tags: {}, founded: {}, raised: {} };
 }
 
-function addTo(total: Tally, { companies, tags, founded, raised }: Tally): void {
+function addTo(total: Tally, { companies, tags, founded, raised, summed }: Tally): void {
+  if (summed) {
+    const { total: sum = 0, known = 0, blank = 0 } = total.summed ?? {};
+    total.summed = { total: sum + summed.total, known: known + summed.known, blank: blank + summed.blank };
+  }
   total.companies += companies;
   for (const [tag, count] of Object.entries(tags)) total.tags[tag] = (total.tags[tag] ?? 0) + count;
   for (const [year, count] of Object.entries(founded))
@@ -172,6 +193,25 @@ export function countCompanies(
     } else spread.push({ sites, tally });
   }
   return { subject, tags, communes, spread, unplaced, abroad };
+}
+
+export function countOrganisations(rows: readonly ListedRow[]): ListCounts {
+  const one = { names: [], sirens: [], labels: [], founded: null, raised: {} };
+  return countCompanies(
+    rows.map(({ place }) => ({ ...one, sites: [{ place }] })),
+    'organisations',
+  );
+}
+
+export function withColumn(counts: ListCounts, column: string, rows: readonly ListedRow[]): ListCounts {
+  const communes: Record<string, Tally> = structuredClone(counts.communes);
+  for (const { place, value } of rows) {
+    if (!isCommune(place)) continue;
+    const summed = { total: value ?? 0, known: Number(value !== null), blank: Number(value === null) };
+    communes[place] ??= emptyTally();
+    addTo(communes[place], { ...emptyTally(), summed });
+  }
+  return { ...counts, column, communes };
 }
 
 function tallyOfOne({ founded, raised }: ListedCompany, tags: readonly number[]): Tally {

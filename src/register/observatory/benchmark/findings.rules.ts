@@ -13,6 +13,7 @@ import {
   type Measure,
   measuresOf,
   measureText,
+  quoted,
   rankedBars,
   rankWithoutLargest,
   shareText,
@@ -135,20 +136,27 @@ const totalStrength = 62;
 
 /** Each place behind the first, a reservation, and a sum of funds make a rank weaker. */
 function rankStrength({ list }: Comparison, measure: Measure, rank: number, hasReservation: boolean): number {
-  const isDensity = measure.key === 'density' && list.counts.subject !== 'funded';
+  const isDensity = measure.key === 'density' && ['startups', 'companies'].includes(list.counts.subject);
   const usual = measure.isPerInhabitant ? perInhabitantStrength : totalStrength;
   const penalty = 4 * Math.min(rank - 1, 12) + (hasReservation ? 15 : 0) + (measure.period ? 4 : 0);
   return Math.max(5, (isDensity ? densityStrength : usual) - penalty);
+}
+
+/** One university may have all of a town's students, so a column needs no number of rows. Its blanks must not make a weakness. */
+function hasEnough({ own: { tally } }: Comparison, { period, isColumn }: Measure, isWeak: boolean): boolean {
+  const { known = 0, blank = 0 } = tally.summed ?? {};
+  if (isColumn) return known > 0 && !(isWeak && blank > 0);
+  return (period ? (tally.raised[period]?.companies ?? 0) : tally.companies) >= companiesMin;
 }
 
 function rankFinding(comparison: Comparison, measure: Measure): Finding[] {
   const { own, group, list, isComposite } = comparison;
   const { rank, ahead, tied } = standingOf(own, group, measure.of);
   const size = group.length + 1;
-  const companies = measure.period ? (own.tally.raised[measure.period]?.companies ?? 0) : own.tally.companies;
   // The smallest places of a group are last in any total, which says nothing of them.
   const isWeak = measure.isPerInhabitant && 3 * (size + 1 - rank) <= size;
-  if (size < groupMin || companies < companiesMin || (3 * (rank + tied) > size && !isWeak)) return [];
+  if (size < groupMin || !hasEnough(comparison, measure, isWeak) || (3 * (rank + tied) > size && !isWeak))
+    return [];
   const drawn = leaders(own, group, measure.of, barsMax);
   const count = numberText(isComposite ? group.length : size);
   const names = groupName(comparison);
@@ -165,6 +173,7 @@ function rankFinding(comparison: Comparison, measure: Measure): Finding[] {
         [isComposite ? 'others' : 'group']: count,
         figure: measureText(measure, own),
         list: listName(comparison),
+        ...(measure.isColumn && { column: quoted(list.counts.column ?? '') }),
         ...(ahead[0] && { first: labelOf(ahead[0], comparison) }),
         ...(without !== null && { without: rankText(without) }),
       },
@@ -283,7 +292,8 @@ function tagFinding(comparison: Comparison, speciality: TagShare, position: numb
 function growthFinding(comparison: Comparison): Finding[] {
   const { list, places, own, country } = comparison;
   const { earlier } = list;
-  if (!earlier) return [];
+  const subjectsOf = [earlier?.counts.subject, list.counts.subject];
+  if (!earlier || subjectsOf.filter((one) => one === 'organisations').length === 1) return [];
   const before = ownTally(earlier.counts, places).companies;
   const after = own.tally.companies;
   const allBefore = tallyOf(earlier.counts).companies;
@@ -320,7 +330,7 @@ function growthFinding(comparison: Comparison): Finding[] {
       picture: { kind: 'columns', items },
       caveat: joined(list.counts.invented ? benchmarkWords.invented : null, {
         fr: `Toute la liste passe de ${numberText(allBefore).fr} à ${numberText(allAfter).fr}. Une entrée dans la liste n’est pas toujours une création.`,
-        en: `The whole list went from ${numberText(allBefore).en} to ${numberText(allAfter).en}. A company that joins the list is not always new.`,
+        en: `The whole list went from ${numberText(allBefore).en} to ${numberText(allAfter).en}. What joins the list is not always new.`,
       }),
       note: noteOf(comparison, null),
       isPublishable: mayPublish(comparison) && earlier.isPublic,

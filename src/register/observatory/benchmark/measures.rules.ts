@@ -1,5 +1,6 @@
 // The figures by which places are compared, and a territory's rank for each.
 import type { Said } from '#kit/base/i18n.ts';
+import { sha256 } from '#kit/base/ids.ts';
 import { exactValue, type Value, valueText } from '#kit/blocks/value.ts';
 import { inBoth, type PictureItem } from '../findings/model/finding.rules.ts';
 import { type Area, type Comparison, shortName } from './comparison.rules.ts';
@@ -9,11 +10,13 @@ import { benchmarkWords, rankText, subjects } from './words.rules.ts';
 export interface Measure {
   readonly key: string;
   readonly name: Said;
-  /** What follows « pour » in a sentence, before the list's name. */
+  /** What follows « pour » in a sentence. It may hold `{list}` or `{column}`. */
   readonly phrase: Said;
   readonly isPerInhabitant: boolean;
   /** Set for a sum of funds. */
   readonly period?: string;
+  /** It is the sum of the column that the team named. */
+  readonly isColumn?: boolean;
   of(area: Area): number;
   value(amount: number): Value;
 }
@@ -59,13 +62,47 @@ function fundsMeasures(period: string): Measure[] {
   });
 }
 
+export function quoted(text: string): Said {
+  return { fr: `«\u00a0${text}\u00a0»`, en: `“${text}”` };
+}
+
+/** None unless over a third of the rows have a value. */
+function columnMeasures({ list, country }: Comparison): Measure[] {
+  const { known = 0, blank = 0 } = country.tally.summed ?? {};
+  if (2 * known <= blank) return [];
+  const name = quoted(list.counts.column ?? '');
+  return [true, false].map((isPerInhabitant) => ({
+    key: `column-${sha256(name.en).slice(0, 6)}${isPerInhabitant ? '-density' : ''}`,
+    name: isPerInhabitant
+      ? { fr: `${name.fr} pour 1\u202f000 habitants`, en: `${name.en} per 1,000 inhabitants` }
+      : { fr: `Total de ${name.fr}`, en: `Total of ${name.en}` },
+    phrase: isPerInhabitant
+      ? { fr: '{column} par habitant', en: '{column} per inhabitant' }
+      : { fr: 'le total de {column}', en: 'the total of {column}' },
+    isPerInhabitant,
+    isColumn: true,
+    of: ({ tally, population }) => (tally.summed?.total ?? 0) / (isPerInhabitant ? population / 1_000 : 1),
+    value: (amount) => ({ precision: 'exact', amount, unit: 'number', decimals: decimalsFor(amount) }),
+  }));
+}
+
+/** Two digits at least. */
+function decimalsFor(amount: number): number {
+  if (Number.isInteger(amount) || amount >= 100) return 0;
+  return amount >= 1 ? 1 : Math.min(6, 1 - Math.floor(Math.log10(amount)));
+}
+
 export function measuresOf(comparison: Comparison): Measure[] {
-  const { name, many, of } = subjects[comparison.list.counts.subject];
+  const { subject } = comparison.list.counts;
+  const { name, many, of } = subjects[subject];
+  // Only the list's name says what its organisations are.
+  const inList = subject === 'organisations' ? { fr: ' de {list}', en: ' in {list}' } : { fr: '', en: '' };
   return [
+    ...columnMeasures(comparison),
     {
       key: 'density',
       name: { fr: `${name.fr} pour 100\u202f000 habitants`, en: `${name.en} per 100,000 inhabitants` },
-      phrase: { fr: `les ${many.fr} par habitant`, en: `${many.en} per inhabitant` },
+      phrase: { fr: `les ${many.fr}${inList.fr} par habitant`, en: `${many.en}${inList.en} per inhabitant` },
       isPerInhabitant: true,
       of: ({ tally, population }) => (100_000 * tally.companies) / population,
       value: (amount) => ({ precision: 'exact', amount, unit: 'number', decimals: 1 }),
@@ -73,7 +110,7 @@ export function measuresOf(comparison: Comparison): Measure[] {
     {
       key: 'companies',
       name,
-      phrase: { fr: `le nombre ${of}`, en: `the number of ${many.en}` },
+      phrase: { fr: `le nombre ${of}${inList.fr}`, en: `the number of ${many.en}${inList.en}` },
       isPerInhabitant: false,
       of: ({ tally }) => tally.companies,
       value: (amount) => exactValue(amount, 'number'),
@@ -119,7 +156,8 @@ export function rankWithoutLargest({ own, group }: Comparison, measure: Measure)
 /** The places just behind the territory, or just ahead: by one of its companies or a twentieth of them, or by a tenth of a sum. */
 export function closeTo({ own, group }: Comparison, measure: Measure, side: 'behind' | 'ahead'): Area[] {
   const value = measure.of(own);
-  const most = value * (measure.period ? 0.1 : Math.max(0.05, 1.001 / own.tally.companies));
+  const most =
+    value * (measure.period ? 0.1 : Math.max(0.05, measure.isColumn ? 0 : 1.001 / own.tally.companies));
   const gap = (one: Area): number => (side === 'behind' ? 1 : -1) * (value - measure.of(one));
   return group.filter((one) => gap(one) > 0 && gap(one) <= most && !isTooFew(one, measure));
 }
@@ -150,8 +188,10 @@ export function rankedBars(comparison: Comparison, areas: readonly Area[], measu
   const ranks = drawn.map((one) => (ranked.includes(one) ? standingOf(one, ranked, measure.of).rank : null));
   // A place whose companies have no amount did not raise nothing.
   const bars = barsOf(comparison, drawn, measure).map((bar, at) =>
-    measure.period && bar.value.amount === 0 && drawn[at]?.tally.companies
-      ? { ...bar, value: exactValue(null, 'cents') }
+    (measure.period || (measure.isColumn && !drawn[at]?.tally.summed?.known)) &&
+    bar.value.amount === 0 &&
+    drawn[at]?.tally.companies
+      ? { ...bar, value: exactValue(null, measure.period ? 'cents' : 'number') }
       : bar,
   );
   if (ranks.every((rank, at) => rank === at + 1)) return bars;

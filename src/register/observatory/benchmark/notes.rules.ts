@@ -10,13 +10,14 @@ import {
   labelOf,
   largestShare,
   type Measure,
+  quoted,
   rankWithoutLargest,
   shareText,
 } from './measures.rules.ts';
 import { benchmarkWords, levels, numberText, rankText } from './words.rules.ts';
 
 export function listName({ list }: Comparison): Said {
-  return { fr: `«\u00a0${list.source.title}\u00a0»`, en: `“${list.source.title}”` };
+  return quoted(list.source.title);
 }
 
 /** Follows a number: « intercommunalités de plus de 400 000 habitants ». */
@@ -57,6 +58,18 @@ function compositeCaveat({ places, level }: Comparison): Said {
   };
 }
 
+function columnCaveat({ own, group }: Comparison): Said | null {
+  const [here = 0, ...others] = [own, ...group].map(({ tally }) => tally.summed?.blank ?? 0);
+  const elsewhere = others.reduce((sum, count) => sum + count, 0);
+  return joined(
+    { fr: 'Chaque ligne compte en entier dans sa commune.', en: 'Each row counts in full in its own town.' },
+    here + elsewhere > 0 && {
+      fr: `Les sommes sont des minimums. Lignes sans valeur\u00a0: ${numberText(here).fr} ici, ${numberText(elsewhere).fr} dans les territoires comparés.`,
+      en: `The sums are minimums. Rows without a value: ${numberText(here).en} here, ${numberText(elsewhere).en} in the places compared.`,
+    },
+  );
+}
+
 /** For a sum that is drawn for these places. */
 export function sumCaveat(comparison: Comparison, areas: readonly Area[], measure: Measure): Said | null {
   const names = (some: readonly Area[]): Said =>
@@ -68,6 +81,7 @@ export function sumCaveat(comparison: Comparison, areas: readonly Area[], measur
   const few = areas.filter((one) => isTooFew(one, measure));
   const led = areas.filter((one) => one !== own && !few.includes(one) && largestShare(one, measure) !== null);
   return joined(
+    measure.isColumn === true && columnCaveat(comparison),
     share !== null && {
       fr: `Une seule entreprise fait ${shareText(share).fr} de la somme du territoire.`,
       en: `One company accounts for ${shareText(share).en} of the territory’s sum.`,
@@ -100,9 +114,13 @@ export function coverageText({ list, country }: Comparison): Said {
   const [placed, away] = [numberText(country.tally.companies), numberText(abroad)];
   const unknown = unplaced.companies - abroad;
   const isOfRounds = list.counts.subject === 'funded';
+  const [fr, one, many] =
+    list.counts.subject === 'organisations'
+      ? ['organisations', 'organisation', 'organisations']
+      : ['entreprises', 'company', 'companies'];
   return {
-    fr: `La liste, qui n’est pas un recensement, situe ${placed.fr} entreprises dans une commune française. Elle en a aussi ${numberText(unknown).fr} sans commune reconnue et ${away.fr} à l’étranger, qui ne sont pas comptées.${isOfRounds ? ' Une ligne qui n’est pas une levée de fonds, comme un prix ou un programme, ne compte pas.' : ''}`,
-    en: `The list, which is not a census, places ${placed.en} companies in a French town. It also has ${counted(unknown, 'en', 'company', 'companies')} without a recognised town and ${away.en} abroad, which are not counted.${isOfRounds ? ' A row that is not a funding round, such as a prize or a programme, does not count.' : ''}`,
+    fr: `La liste, qui n’est pas un recensement, situe ${placed.fr} ${fr} dans une commune française. Elle en a aussi ${numberText(unknown).fr} sans commune reconnue et ${away.fr} à l’étranger, qui ne sont pas comptées.${isOfRounds ? ' Une ligne qui n’est pas une levée de fonds, comme un prix ou un programme, ne compte pas.' : ''}`,
+    en: `The list, which is not a census, places ${placed.en} ${many} in a French town. It also has ${counted(unknown, 'en', one, many)} without a recognised town and ${away.en} abroad, which are not counted.${isOfRounds ? ' A row that is not a funding round, such as a prize or a programme, does not count.' : ''}`,
   };
 }
 
@@ -110,9 +128,16 @@ export function noteOf(comparison: Comparison, definition: Said | null): Finding
   const { list, places, own, level } = comparison;
   const { title, publisher } = list.source;
   const names = places.map(({ name }) => name).join(', ') || own.name;
+  const once =
+    list.counts.subject === 'organisations'
+      ? { fr: 'Un même nom compte une fois par commune.', en: 'One name counts once in each town.' }
+      : {
+          fr: 'Une entreprise compte une fois dans chaque lieu où elle a un site.',
+          en: 'A company counts once in each place where it has a site.',
+        };
   const rule = !list.counts.invented && {
-    fr: `Tous les lieux sont comptés dans le même fichier, avec les populations du recensement de ${censusYear} (Insee). Une entreprise compte une fois dans chaque lieu où elle a un site.${level === 'epci' ? ' Un nom de ville désigne toute son intercommunalité (EPCI).' : ''}`,
-    en: `Every place is counted from the same file, with the populations of INSEE’s ${censusYear} census. A company counts once in each place where it has a site.${level === 'epci' ? ' A town’s name stands for its whole group of towns (EPCI).' : ''}`,
+    fr: `Tous les lieux sont comptés dans le même fichier, avec les populations du recensement de ${censusYear} (Insee). ${once.fr}${level === 'epci' ? ' Un nom de ville désigne toute son intercommunalité (EPCI).' : ''}`,
+    en: `Every place is counted from the same file, with the populations of INSEE’s ${censusYear} census. ${once.en}${level === 'epci' ? ' A town’s name stands for its whole group of towns (EPCI).' : ''}`,
   };
   return {
     definition:
@@ -127,7 +152,13 @@ export function noteOf(comparison: Comparison, definition: Said | null): Finding
 }
 
 /** How many of the territory's companies have an amount in a sum. */
-export function sumDefinition({ own }: Comparison, { period }: Measure): Said | null {
+export function sumDefinition({ own }: Comparison, { period, isColumn }: Measure): Said | null {
+  const rows = numberText(own.tally.summed?.known ?? 0);
+  if (isColumn)
+    return {
+      fr: `Somme de cette colonne de la liste. Lignes additionnées ici\u00a0: ${rows.fr}.`,
+      en: `The sum of this column of the list. Rows added up here: ${rows.en}.`,
+    };
   if (period === undefined) return null;
   const [known, all] = [
     numberText(own.tally.raised[period]?.companies ?? 0),

@@ -7,8 +7,8 @@ export const comparisonWords = {
     en: 'Your territory and the others, counted from the same file. Ranks are among all the places of its size, and the bars show a few of them. Only the team sees this page.',
   },
   coversCountry: {
-    fr: 'Cette liste couvre la France. Totem compte ses entreprises par commune pour comparer votre territoire aux autres.',
-    en: 'This list covers France. Totem counts its companies in each town, to compare your territory with the others.',
+    fr: 'Cette liste couvre la France. Totem compte ses organisations par commune pour comparer votre territoire aux autres.',
+    en: 'This list covers France. Totem counts its organisations in each town, to compare your territory with the others.',
   },
   uncited: {
     fr: 'Sa source n’a ni adresse ni licence : ses comparaisons et ses mots-clés restent réservés à l’équipe.',

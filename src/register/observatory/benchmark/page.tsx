@@ -21,14 +21,15 @@ import {
   shareText,
   standingOf,
 } from './measures.rules.ts';
-import { groupName, listName, noteOf, perimeterCaveat, sumCaveat } from './notes.rules.ts';
+import { listName, noteOf, perimeterCaveat, sumCaveat } from './notes.rules.ts';
 import { comparisonWords } from './page.messages.ts';
 import { peersForm } from './peers.page.ts';
 import { peersOf } from './peers.rules.ts';
 import { chosenPeers, readComparisons } from './queries.ts';
 import { rareTags, specialitiesOf, tagShares } from './specialities.rules.ts';
+import { standingText } from './standing.component.ts';
 import { tagName } from './tags.rules.ts';
-import { numberText, rankText } from './words.rules.ts';
+import { numberText } from './words.rules.ts';
 
 /** GET /acteurs/comparaison: for each national list, the territory's ranks, its peers, and where it is behind. */
 export const showComparison: Screen = async (visit) => {
@@ -102,21 +103,6 @@ function List(props: ListProps): VNode {
       <p class="block-note">{noteText({ note: noteOf(comparison, null) }, lang)}</p>
     </section>
   );
-}
-
-function standingText(comparison: Comparison, measure: Measure, lang: Lang): string {
-  const { own, group, country } = comparison;
-  const w = inLang(comparisonWords, lang);
-  if (measure.of(own) === 0) return w.noRank;
-  const { rank, tied } = standingOf(own, group, measure.of);
-  const [size, among] = [numberText(group.length + 1), groupName(comparison)];
-  const scale = measure.isPerInhabitant
-    ? w.average(measureText(measure, country)[lang])
-    : w.share(
-        shareText(measure.of(own) / measure.of(country))[lang],
-        shareText(own.population / country.population)[lang],
-      );
-  return `${w.rank(rankText(rank)[lang], tied > 0, size[lang], among[lang])} ${scale}`;
 }
 
 function MeasureCard({ comparison, peers, lang, measure }: ListProps & { measure: Measure }): VNode {

@@ -64,7 +64,18 @@ async function readBenchmarks(ctx: Reader): Promise<Benchmark[]> {
       : null;
     const hidden = isPublic ? await hiddenPeriods(ctx, { id, counts }, hiding) : [];
     const needsRecount = counts.spread === undefined && row.hasRepeats;
-    lists.push({ key, source, day, counts, isPublic, earlier, needsRecount, hiddenPeriods: hidden });
+    const importIds = imports.map((one) => one.id);
+    lists.push({
+      key,
+      importIds,
+      source,
+      day,
+      counts,
+      isPublic,
+      earlier,
+      needsRecount,
+      hiddenPeriods: hidden,
+    });
   }
   return lists;
 }

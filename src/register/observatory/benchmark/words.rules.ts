@@ -31,6 +31,11 @@ export const subjects = {
     many: { fr: 'entreprises financées', en: 'funded companies' },
     of: 'd’entreprises financées',
   },
+  organisations: {
+    name: { fr: 'Organisations de la liste', en: 'Organisations in the list' },
+    many: { fr: 'organisations', en: 'organisations' },
+    of: 'd’organisations',
+  },
 } as const;
 
 export const levels = {

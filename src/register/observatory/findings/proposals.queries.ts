@@ -1,4 +1,5 @@
 // Counts the findings of a territory. Only public organisations, links and figures are read from its directory.
+import { sql } from 'kysely';
 import { cached } from '#journal/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -6,7 +7,12 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { isExact } from '#register/actors/change/split.rules.ts';
 import { keptByArguments } from '#register/actors/core/last-change.queries.ts';
 import { countIn, type ListedRow, listedRows } from '#register/actors/core/listed.queries.ts';
-import { cacheKey, type Reader, territoriesCached } from '#register/actors/core/territory.queries.ts';
+import {
+  cacheKey,
+  type Reader,
+  territoriesCached,
+  territoryOf,
+} from '#register/actors/core/territory.queries.ts';
 import { publicReader } from '#register/actors/core/visibility.queries.ts';
 import { domains } from '#register/actors/core/vocabulary.rules.ts';
 import {
@@ -26,6 +32,7 @@ import { championsFinding } from './champions.rules.ts';
 import { cooperationFinding } from './cooperation.rules.ts';
 import type { Counted } from './directory.rules.ts';
 import { growthFinding, type JobsByYear } from './growth.rules.ts';
+import { laureatesFinding } from './laureates.rules.ts';
 import { type Finding, inBoth, strongestFirst } from './model/finding.rules.ts';
 
 const sectorsNamed = 3;
@@ -110,13 +117,36 @@ async function championsFindings(
   ];
 }
 
-async function directoryFindings(ctx: Ctx): Promise<Finding[]> {
+/** For each award that an applied list gave its rows. The profiles are counted, so a correction there changes the number. */
+async function laureatesFindings(
+  ctx: Ctx,
+  { companies }: DirectoryMeasure,
+  counted: Counted,
+): Promise<Finding[]> {
+  const awards = await sql<{ inclusion: string }>`
+    select distinct default_inclusion as inclusion from register.import
+    where organisation_id = ${territoryOf(ctx)} and state = 'applied' and default_inclusion like 'laureate_of: %'`.execute(
+    ctx.db,
+  );
+  if (awards.rows.length === 0) return [];
+  const { rows } = await sql<{ id: string; inclusion: string }>`
+    select distinct actor_id as id, content #>> '{}' as inclusion from register.standing_value
+    where field = 'inclusion' and content #>> '{}' like 'laureate_of: %'`.execute(ctx.db);
+  const based = new Set(companies.flatMap((one) => (isBasedHere(one.standing) ? one.organisation.id : [])));
+  return awards.rows.flatMap(({ inclusion }) => {
+    const count = rows.filter((one) => one.inclusion === inclusion && based.has(one.id)).length;
+    return laureatesFinding(inclusion, count, based.size, counted);
+  });
+}
+
+export async function directoryFindings(ctx: Ctx): Promise<Finding[]> {
   const day = civilDay(ctx.now());
   const [measured, observatory] = await Promise.all([measureTerritory(ctx, day), readObservatory(ctx, day)]);
   const counted = { day, perimeter: perimeterName(measured.perimeter) };
   const { origins, withLargePartner, active } = observatory;
   return [
     ...(await championsFindings(ctx, measured, observatory, counted)),
+    ...(await laureatesFindings(ctx, measured, counted)),
     ...chainFinding(await chainCounts(ctx, measured), counted),
     ...growthFinding(jobsByYear(measured), counted),
     ...cooperationFinding('research', origins.recherche.size, active, counted),

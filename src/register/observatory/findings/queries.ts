@@ -39,6 +39,14 @@ export async function keptSectors(ctx: Ctx): Promise<string[]> {
   });
 }
 
+const fewActors = 5_000;
+
+export async function hasFewActors(ctx: Reader): Promise<boolean> {
+  const { rows } =
+    await sql`select from register.actor where ${owned(ctx)} offset ${fewActors} limit 1`.execute(ctx.db);
+  return rows.length === 0;
+}
+
 export async function keptFinding(ctx: Ctx, key: string, audience?: Audience): Promise<Finding | null> {
   return (await keptFindings(ctx, audience)).find((one) => one.key === key) ?? null;
 }

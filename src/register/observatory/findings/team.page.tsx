@@ -146,7 +146,9 @@ export async function drawFindings(
     open
       .filter((one) => isWeakness(one) === areWeak)
       .map((one) => <ProposedCard key={one.key} visit={visit} all={all} finding={one} />);
-  const hasList = (await readComparisons(visit.ctx)).length > 0;
+  const hasList = (await readComparisons(visit.ctx)).some(
+    ({ list }) => list.counts.subject !== 'organisations',
+  );
   return page(visit, {
     title: w.title,
     heading: { lead: w.lead },

@@ -3,7 +3,7 @@ import type { Lang, Said } from '#kit/base/i18n.ts';
 import type { Item } from '#kit/blocks/block.ts';
 
 export type FindingKind =
-  'rank' | 'speciality' | 'growth' | 'champions' | 'chain' | 'cooperation' | 'weakness';
+  'rank' | 'speciality' | 'growth' | 'champions' | 'chain' | 'cooperation' | 'laureates' | 'weakness';
 
 /** An `Item` in both languages. */
 export type PictureItem = Omit<Item, 'label' | 'note'> & { readonly label: Said; readonly note?: Said };

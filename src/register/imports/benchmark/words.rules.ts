@@ -1,0 +1,58 @@
+import { counted } from '#kit/base/grammar.ts';
+
+export const listWords = {
+  summed: {
+    fr: 'Faut-il aussi classer votre territoire par la somme d’une colonne ?',
+    en: 'Should your territory also be ranked by the sum of a column?',
+  },
+  summedHint: {
+    fr: 'Par exemple un nombre d’étudiants ou de chercheurs. Choisissez une colonne qui s’additionne : ni un taux, ni une moyenne.',
+    en: 'Such as a number of students or researchers. Choose a column that adds up: not a rate or an average.',
+  },
+  rowsOnly: { fr: 'Non : compter les lignes', en: 'No: count the rows' },
+  ownRows: {
+    fr: 'Faut-il ajouter les lignes de votre territoire à l’annuaire ?',
+    en: 'Should your territory’s rows be added to the directory?',
+  },
+  addRows: { fr: 'Oui', en: 'Yes' },
+  countRows: { fr: 'Non : seulement classer le territoire', en: 'No: only rank the territory' },
+  laureates: { fr: 'Est-ce une liste de lauréats ?', en: 'Is this a list of laureates?' },
+  markLaureates: {
+    fr: 'Oui : l’indiquer dans l’annuaire, et en faire un constat',
+    en: 'Yes: say so in the directory, and make it a finding',
+  },
+  noLaureates: { fr: 'Non', en: 'No' },
+  award: { fr: 'Si oui, de quoi sont-ils lauréats ?', en: 'If so, what are they laureates of?' },
+  awardHint: {
+    fr: 'Par exemple : French Tech Next40/120 2023',
+    en: 'For example: French Tech Next40/120 2023',
+  },
+  brought: { fr: 'Ce que cette liste apporte à vos constats', en: 'What this list brings to your findings' },
+  noRank: {
+    fr: 'Aucun constat de rang : il faut être dans le premier ou le dernier tiers des territoires de votre taille, avec assez de lignes.',
+    en: 'No finding of rank: that takes a place in the first or last third of the territories of your size, with enough rows.',
+  },
+  notNational: {
+    fr: 'Aucun rang : il faudrait une liste de toute la France, avec ses communes.',
+    en: 'No rank: that takes a list for all of France, with its towns.',
+  },
+  notCompared: {
+    fr: 'Aucun rang : une version plus récente la remplace, ou le territoire n’a pas de périmètre.',
+    en: 'No rank: a later version replaces it, or the territory has no perimeter.',
+  },
+  noLaureate: {
+    fr: 'Aucun de ses lauréats n’est une entreprise de l’annuaire public qui a son siège ici.',
+    en: 'None of its laureates is a published company of the directory that is based here.',
+  },
+  unchanged: { fr: 'Elle n’a rien changé dans l’annuaire.', en: 'It changed nothing in the directory.' },
+  changed: { fr: 'Elle complète l’annuaire.', en: 'It adds to the directory.' },
+  fromDirectory: {
+    fr: (count: number) =>
+      count === 0
+        ? 'Il ne donne pas encore de constat.'
+        : `Il donne aujourd’hui ${counted(count, 'fr', 'constat')}.`,
+    en: (count: number) =>
+      count === 0 ? 'That gives no finding yet.' : `That now gives ${counted(count, 'en', 'finding')}.`,
+  },
+  choose: { fr: 'Choisir les constats', en: 'Choose the findings' },
+} as const;
