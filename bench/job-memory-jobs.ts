@@ -31,7 +31,6 @@ const limits = {
   boundaryBytes: 30e6,
   awards: 20_000,
   awardBytes: 10e6,
-  people: 20_000,
 };
 
 /** The jobs with these names, or with names that start so, and those that they need. */
@@ -53,7 +52,7 @@ export function chosenJobs(share: number, names?: readonly string[]): MeasuredJo
     ...undoJobs(pages, companies, facts),
     boundariesJob(share),
     ...awardJobs(pages, share),
-    ...peopleJobs(Math.ceil(limits.people * share)),
+    ...peopleJobs(share),
   ];
   if (!names) return all;
   const isNamed = (job: MeasuredJob, name: string): boolean => `${job.name}-`.startsWith(`${name}-`);
