@@ -48,6 +48,7 @@ import { isLocalRequest } from '#people/core/demo.rules.ts';
 import type { IdentityProvider } from '#people/oidc/provider.rules.ts';
 import { findViewers } from '#people/public.ts';
 import { teamViews } from '#register/team-table/saved-views/list-views.page.ts';
+import { publishedReview } from '#reports/parts.tsx';
 import type { OnlineRegister } from '#sirene/public.ts';
 import { LinksTo } from '#site/core/links.component.tsx';
 import { createViewCounter, type ViewCounter } from '#site/page-views/counter.rules.ts';
@@ -427,6 +428,7 @@ export function visitWith(
     requestOwnSite,
     renameSite,
     labelMention,
+    publishedReview,
     companyGroups,
     comingMissions,
     LinksTo,

@@ -13,3 +13,4 @@ export { askTerritories, linksTerritories, proposalText } from './elsewhere/past
 export { commitmentStandingName, commitmentTone } from './held/follow-up/standing.component.ts';
 export { DayChoice, dayAsked } from './held/network/day-choice.component.tsx';
 export { labelTones, standingName } from './held/network/label-table.component.tsx';
+export { reviewBlocks, reviewOrigin } from './held/review/blocks.component.ts';

@@ -66,6 +66,8 @@ export {
 } from './held/network/labels.queries.ts';
 export { labelPlaces } from './held/network/places.queries.ts';
 export { hasSuccessor, succeededLabels } from './held/network/succession.rules.ts';
+export { territoryReview } from './held/review/queries.ts';
+export type { PlanReview } from './held/review/rules.ts';
 export type { CallContent, CallCriterion, CallIndicator, SourceRef } from './model/call-content.rules.ts';
 export type { Actor, CandidatureEvent, CandidatureState } from './model/candidature-states.rules.ts';
 export { candidatureStates } from './model/candidature-states.rules.ts';

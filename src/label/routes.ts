@@ -32,6 +32,7 @@ import { deadlinesRoutes } from './held/deadlines/routes.ts';
 import { followUpRoutes } from './held/follow-up/routes.ts';
 import { networkRoutes } from './held/network/routes.ts';
 import { projectRoutes } from './held/project/routes.ts';
+import { reviewRoutes } from './held/review/routes.ts';
 import { callOverview, sessionOverview } from './overview/round/page.tsx';
 import { overviewRoutes } from './overview/routes.ts';
 import { rehearsalRoutes } from './rehearsal/routes.ts';
@@ -66,6 +67,7 @@ const routes: readonly Route[] = [
   ...planTeamRoutes,
   ...projectRoutes,
   ...rehearsalRoutes,
+  ...reviewRoutes,
   ...scoringRoutes,
   ...signUpRoutes,
   ...siteVisitsRoutes,

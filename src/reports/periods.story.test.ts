@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { publishEvent } from '../../test/harness/community-steps.ts';
 import { addFact, importFacts } from '../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList } from '../../test/harness/import-steps.ts';
+import { sqlOn } from '../../test/harness/other-file.ts';
 import { canReadPdf, pdfPages, pdfText } from '../../test/harness/pdf-text.ts';
 import { draftReport, publishReport, reportCard } from '../../test/harness/report-steps.ts';
 import type { SeenPage, Visitor } from '../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../test/harness/world.ts';
 import { measureWords } from './content/messages.ts';
-import { targetWords } from './content/period.messages.ts';
 import { sectionTitles } from './core/messages.ts';
 import { editRefusals, editWords as w } from './editing/messages.ts';
 
@@ -35,7 +35,7 @@ async function draftPeriod(lead: Visitor, from: string, to: string): Promise<See
 }
 
 onPeople(
-  'a half-year’s report sets its results against its targets, and splits no yearly figure',
+  'a half-year’s report keeps an earlier release’s targets as a text, and splits no yearly figure',
   async (world) => {
     const [lead, reader] = [await start(world), world.visitor()];
     const draft = await draftPeriod(lead, '01/01/2026', '30/06/2026');
@@ -46,41 +46,37 @@ onPeople(
     const inAll = measureWords.inAll.fr(measureWords.jobs.fr);
     draft.lacks(inAll, 'Forum 01/07', '9 M€');
 
-    const form = (await lead.follow(draft, sectionTitles.targets)).form(w.save);
-    const unclear = await lead.send(form, { 'targets-1-target': '4' });
-    assert.deepEqual(unclear.refusals(editRefusals), { 'targets-1-measure': 'TARGET_UNCLEAR' });
     const targets = [
-      { measure: 'events', target: '4' },
-      { measure: 'round', target: '1000000' },
-      { measure: 'headcount', target: '20' },
-      { measure: 'missions', target: '2' },
-      { nameFr: 'Ateliers', result: '2', target: '3' },
-    ].flatMap((row, at) => Object.entries(row).map(([name, one]) => [`targets-${at + 1}-${name}`, one]));
-    await publishReport(lead, await lead.send(unclear.form(w.save), Object.fromEntries(targets)));
+      { measure: 'events', target: 4 },
+      { measure: 'round', target: 1_000_000 },
+      { name: { fr: '*Ateliers*', en: 'Workshops' }, result: 2, target: 3.5 },
+    ];
+    await sqlOn(world, 'update reports.draft set settings = settings || $1::text::jsonb', [
+      JSON.stringify({ targets }),
+    ]);
+    await publishReport(lead, await lead.get(draft.path));
 
     const report = await reader.follow(
       await reader.get('/rapports-annuels'),
       'Rapport du 1er janvier au 30 juin 2026',
     );
-    const rows = report.root.querySelectorAll('#targets tbody tr');
-    assert.deepEqual(
-      rows.map((row) =>
-        row.querySelectorAll('th, td').map((one) => one.text.replace(/\s/g, ' ').replace(/ \(.*/, '')),
-      ),
-      [
-        ['Événements', '4', '1', '25 %'],
-        ['Fonds levés', '1 M€', '2 M€', '200 %'],
-        ['Emplois', '20', '12', ''],
-        ['Missions à l’étranger', '2', targetWords.unknown.fr, ''],
-        ['Ateliers', '3', '2', '66 %'],
-      ],
-    );
-    assert.match(reportCard(report, 'Événements'), /cible : 4/);
+    const lines = (page: SeenPage): string[] =>
+      page.root.querySelectorAll('#targets li').map((one) => one.text.replace(/\s/g, ' '));
+    report.shows(sectionTitles.targets);
+    assert.deepEqual(lines(report), [
+      'Événements : cible de 4',
+      'Fonds levés : cible de 1 000 000 €',
+      '*Ateliers* : cible de 3,5, résultat de 2 (déclaré par l’équipe)',
+    ]);
+    const correct = async (answers: Record<string, string>): Promise<SeenPage> =>
+      lead.send((await lead.get(`${draft.path}/modifier`)).form(w.save), answers);
+    assert.deepEqual(lines(await correct({})), lines(report));
+    assert.deepEqual(lines(await correct({ targetsFr: '', targetsEn: '' })), []);
     const pdf = await reader.download(`${report.path}/rapport.pdf`);
-    if (canReadPdf()) assert.match(pdfText(pdf), /30 juin 2026.*La période en chiffres.*Ateliers.*Sommaire/s);
+    if (canReadPdf()) assert.match(pdfText(pdf), /30 juin 2026.*La période en chiffres.*Sommaire.*Ateliers/s);
     if (canReadPdf()) {
       const pages = pdfPages(pdf);
-      const [, listed] = /Sommaire\s+Entreprises[\s.\u2060]+(\d)\s/.exec(pages[0] ?? '') ?? assert.fail();
+      const [, listed] = /Sommaire.*?Entreprises[\s.\u2060]+(\d)\s/s.exec(pages[0] ?? '') ?? assert.fail();
       assert.match(pages[Number(listed) - 1] ?? '', /^Entreprises$/m);
       assert.match(pages[1] ?? '', /30 juin 2026\s+2\s*$/);
     }

@@ -194,6 +194,11 @@ export interface SiteFrame {
   readonly presentSiteOf?: (visit: Visit, subject: string) => Promise<string | null>;
   /** What the network has read of the territory that holds this label: each measure's latest figure first. */
   readonly labelFigures?: (visit: Visit, slug: string) => Promise<readonly ReportedFigure[]>;
+  /** What an annual report has published of a candidature's plan. */
+  readonly publishedReview?: (
+    visit: Visit,
+    candidature: { readonly id: string; readonly organisationId: string },
+  ) => Promise<VNode | null>;
   readonly labelResults?: LabelResults<Visit>;
   readonly jobsSince?: (
     visit: Visit,

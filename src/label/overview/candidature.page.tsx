@@ -342,6 +342,7 @@ async function recordPage(
           {deliberations.length > 0 && council}
           {isPast ? await groupStances(visit, subject) : standing}
         </div>
+        {!isAnnounced && (await visit.site.publishedReview?.(visit, candidature))}
         {commitments.length > 0 && pledges}
         {isPast && team}
         <LifeLinks hasSources={hasSources} visit={visit} candidature={candidature} />

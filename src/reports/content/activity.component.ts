@@ -126,7 +126,12 @@ export function goalMeasures({ goals, cohort, year, today }: YearData): Measure[
   });
 }
 
-export function commitmentMeasures(data: YearData, withExternal: boolean): Measure[] {
+/** `inPlan` are counted, but left to the plan's chapter. */
+export function commitmentMeasures(
+  data: YearData,
+  withExternal: boolean,
+  inPlan: readonly string[] = [],
+): Measure[] {
   const commitments = data.commitments.filter((one) => one.isPublic || withExternal);
   if (commitments.length === 0) return [];
   const measure = measuresFrom('goals', {
@@ -135,6 +140,7 @@ export function commitmentMeasures(data: YearData, withExternal: boolean): Measu
     coverage: both((lang) => w.statusOn[lang](formatPartialDate(data.until, lang))),
     day: data.today,
   });
+  const listed = commitments.filter((one) => !inPlan.includes(one.id));
   const kept = commitments.filter((one) => one.standing === 'kept').length;
   const standing = commitments.filter((one) => one.standing !== 'void').length;
   return [
@@ -150,7 +156,7 @@ export function commitmentMeasures(data: YearData, withExternal: boolean): Measu
     measure('commitments', {
       kind: 'table',
       head: w.commitmentHead.fr.map((_, rank) => both((lang) => w.commitmentHead[lang][rank] ?? '')),
-      rows: commitments.map((one) => [
+      rows: listed.map((one) => [
         both((lang) => one.wording[lang] ?? one.wording.fr),
         both((lang) => (one.amountCents === null ? '' : formatAmount(one.amountCents, lang))),
         both((lang) => (one.due === null ? '' : formatPartialDate(one.due, lang))),

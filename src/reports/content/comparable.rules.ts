@@ -2,14 +2,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Measure } from '../core/rules.ts';
 
-/** An older edition gives the number at the start of its basis: « pour 1 200 organisations ». */
-function coveredBy({ covered, basis }: Measure): number {
-  return covered ?? Number(/^pour ([\d\s]+)/.exec(basis?.fr ?? '')?.[1]?.replace(/\s/g, '') ?? 0);
-}
-
 /** Neither covers more than twice as many organisations as the other; three times for rounds, whose number varies by itself. */
 function haveLikeCoverage(measure: Measure, previous: Measure): boolean {
-  const counts = [coveredBy(measure), coveredBy(previous)];
+  const counts = [measure.covered ?? 0, previous.covered ?? 0];
   return Math.min(...counts) * (measure.section === 'funding' ? 3 : 2) >= Math.max(...counts);
 }
 

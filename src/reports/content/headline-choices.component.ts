@@ -34,3 +34,8 @@ export const headlineChoices: ReadonlyMap<string, Said> = new Map([
   named('kept'),
   named('subscribers'),
 ]);
+
+export function isAmountKey(key: string): boolean {
+  const amounts = measuresOf.event_abroad.filter((name) => !measures[name].unit);
+  return ['turnover', 'round', ...amounts.map((name) => `mission-${name}`)].includes(key);
+}

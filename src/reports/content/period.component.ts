@@ -11,7 +11,7 @@ import { measureNames, measureWords, singularNames } from './messages.ts';
 import { periodDefinitions, periodWords as w } from './period.messages.ts';
 import type { YearData } from './queries.ts';
 
-const datedSections = ['findings', 'events', 'missions'];
+const datedSections = ['plan', 'findings', 'events', 'missions'];
 const datedKeys = [
   'introductions',
   'pageViews',
@@ -40,11 +40,7 @@ async function roundMeasures(ctx: Ctx, data: YearData, period: Period): Promise<
     key: 'round',
     section: 'funding',
     label: measureWords.raised,
-    display: {
-      kind: 'figure',
-      text: both((lang) => sumShort(String(cents), 'money', lang)),
-      value: Number(cents) / 100,
-    },
+    display: { kind: 'figure', text: both((lang) => sumShort(String(cents), 'money', lang)) },
     basis: both((lang) => measureWords.organisations[lang](rounds.companies)),
     note: { ...fundingOrigin(data, rounds), definition: noText, coverage: noText },
   };
@@ -89,7 +85,7 @@ export async function periodMeasures(
     if (one.section === 'funding' && rounds.length > 0) return [];
     if (one.key === 'created' && dated[0]?.key === 'created') return [defined(dated[0])];
     const isDated = datedSections.includes(one.section) || datedKeys.includes(one.key);
-    return [isDated ? defined(one) : { ...withBasis(one, yearly), isYearly: true }];
+    return [isDated ? defined(one) : withBasis(one, yearly)];
   });
   return [...others, ...rounds.map(defined)];
 }

@@ -46,21 +46,11 @@ export const periodWords = {
   },
 } as const;
 
-export const targetWords = {
-  label: { fr: 'Résultats au regard des cibles', en: 'Results against targets' },
-  head: [
-    { fr: 'Indicateur', en: 'Indicator' },
-    { fr: 'Cible', en: 'Target' },
-    { fr: 'Résultat', en: 'Result' },
-    { fr: 'Atteinte', en: 'Reached' },
-  ],
-  unknown: { fr: 'non connu', en: 'not known' },
-  declared: { fr: 'déclaré par l’équipe', en: 'stated by the team' },
-  beside: { fr: (target: string) => `cible\u00a0: ${target}`, en: (target: string) => `target: ${target}` },
-  definition: {
-    fr: 'L’atteinte est le résultat divisé par la cible. Un résultat que l’équipe n’a pas déclaré elle-même a sa propre note.',
-    en: '“Reached” is the result divided by the target. A result that the team did not state itself has its own note.',
+export const formerTargetWords = {
+  target: { fr: (value: string) => `cible de ${value}`, en: (value: string) => `target of ${value}` },
+  amount: { fr: (value: string) => `cible de ${value}\u00a0€`, en: (value: string) => `target of €${value}` },
+  result: {
+    fr: (value: string) => `résultat de ${value} (déclaré par l’équipe)`,
+    en: (value: string) => `result of ${value} (stated by the team)`,
   },
-  perimeter: { fr: 'Période du rapport.', en: 'The report’s period.' },
-  source: { fr: 'Cibles saisies par l’équipe', en: 'Targets entered by the team' },
 } as const;

@@ -174,10 +174,6 @@ function totalMeasure(data: YearData, own: RegisterTotal, counted: Sum): Measure
     display: {
       kind: 'figure',
       text: isKnown ? both((lang) => asMinimum(sumShort(sum, indicator.measure, lang), total, lang)) : null,
-      value:
-        isKnown && isPublic && !total.inBrackets
-          ? Number(sum) / (indicator.measure === 'money' ? 100 : 1)
-          : undefined,
     },
     basis: isKnown ? both((lang) => [coverage(lang), age(lang)].filter(Boolean).join(', ')) : undefined,
     covered: known,

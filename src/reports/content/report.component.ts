@@ -30,6 +30,7 @@ import { cohortMeasures } from './cohort.component.ts';
 import { cohortShown } from './cohorts.rules.ts';
 import { withoutRepeatedCommitments } from './commitments.rules.ts';
 import { findingMeasures } from './findings.component.ts';
+import { withTargetsAsText } from './former-targets.component.ts';
 import { fundingMeasures, yearRounds } from './funding.component.ts';
 import { availableHeadlines, defaultHeadlines, withNotesInReadingOrder } from './headlines.rules.ts';
 import { introductionMeasures } from './introductions.component.ts';
@@ -38,10 +39,10 @@ import { missionMeasures } from './missions.component.ts';
 import { observatoryMeasures } from './observatory.component.ts';
 import { pageViewMeasures } from './page-views.component.ts';
 import { periodMeasures } from './period.component.ts';
+import { readPlanChapter } from './plan.component.ts';
 import { type YearData, yearReader } from './queries.ts';
 import { companyMeasures, totalMeasures } from './register.component.ts';
 import { surveyMeasures } from './survey.component.ts';
-import { withTargets } from './targets.component.ts';
 
 /** What this draft says today. `allEditions` are the territory's: a withdrawn one may have been read too. */
 export async function draftContent(
@@ -50,13 +51,15 @@ export async function draftContent(
   allEditions: readonly Edition[],
   sinceLabel: readonly Measure[] = [],
 ): Promise<{ content: Content; omissions: Omission[] }> {
-  const { year, settings } = draft;
+  const { year } = draft;
+  const settings = withTargetsAsText(draft.settings);
   const { period } = settings;
   // The others hold no confidential value, and are not compared with.
   const editions = allEditions.filter((one) => !one.settings.period);
   const territory = found(await findOrganisation(ctx, found(ctx.territory).slug));
   const reports = editions.map((one) => one.content);
   const readYear = await yearReader(ctx, territory.id, editions, draft);
+  const plan = await readPlanChapter(ctx, territory.id, draft);
   const measuresOf = (data: YearData): Measure[] => {
     const earlier = publishedFingerprints(period ? [] : reports, data.year);
     const countedIn = data.register.perimeter.codes.toSorted().join(',');
@@ -76,7 +79,7 @@ export async function draftContent(
       ...surveyMeasures(data, earlier, publishedMeasures(reports, data.year)),
       ...cohortMeasures(data),
       ...goalMeasures(data),
-      ...commitmentMeasures(data, settings.externalCommitments),
+      ...commitmentMeasures(data, settings.externalCommitments, plan.commitmentIds),
     ];
   };
   const lastYear = period ? undefined : currentEdition(editions, year - 1);
@@ -91,6 +94,7 @@ export async function draftContent(
     ...measuresOf(data),
     ...map,
     ...sinceLabel,
+    ...plan.measures,
     ...observatory,
     ...(await findingMeasures(ctx, data)),
   ];
@@ -98,7 +102,7 @@ export async function draftContent(
   const material = {
     settings,
     titleOf: sectionTitle,
-    measures: withoutRepeatedCommitments(withTargets(measures, settings, data.today), settings),
+    measures: withoutRepeatedCommitments(measures, settings),
     published: published.filter(
       ({ section }) => !isRepeated || (section !== 'cohort' && section !== 'goals'),
     ),
@@ -115,6 +119,7 @@ export async function draftContent(
     headlines: availableHeadlines(settings.headlines ?? defaultHeadlines, sections),
     day: civilDay(ctx.now()),
     sections,
+    planOf: plan.candidatureId,
     cover: settings.cover ?? undefined,
     label: (await site.labelMention?.(ctx, territory.id, data.until)) ?? undefined,
     contact: { address, details: contact },

@@ -6,6 +6,7 @@ export const sectionTitles: Readonly<Record<SectionKey, Said>> = {
   introduction: { fr: 'Édito', en: 'Foreword' },
   targets: { fr: 'Cibles et résultats', en: 'Targets and results' },
   highlights: { fr: 'Faits marquants', en: 'Highlights' },
+  plan: { fr: 'Bilan du projet', en: 'Review of the project' },
   findings: { fr: 'Ce qui distingue le territoire', en: 'What sets the territory apart' },
   companies: { fr: 'Entreprises', en: 'Companies' },
   map: { fr: 'Sur la carte', en: 'On the map' },

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Lang, Said } from '#kit/base/i18n.ts';
+import type { Block } from '#kit/blocks/block.ts';
 import type { Unit } from '#kit/blocks/value.ts';
 import type { Period } from '#kit/dates/period.ts';
 import type { ImageFile } from '#kit/files/stored-image.ts';
@@ -11,6 +12,7 @@ export const publicPath = '/rapports-annuels';
 export const reportsTopic = 'reports/published';
 
 export const dataSections = [
+  'plan',
   'findings',
   'cohort',
   'companies',
@@ -46,8 +48,8 @@ export interface Highlight {
   readonly photo: Photo | null;
 }
 
-/** What was promised for the report's period: one of its figures, or something that the team counts itself. */
-export type Target = { readonly target: number } & (
+/** Typed in a report up to release 0.11: on one of its figures, or on something that the team counted itself. */
+export type FormerTarget = { readonly target: number } & (
   | { readonly measure: string }
   | { readonly name: Said; readonly result: number | null }
 );
@@ -56,7 +58,8 @@ export type Target = { readonly target: number } & (
 export interface Settings {
   /** Absent from an annual report. */
   readonly period?: Period | undefined;
-  readonly targets?: readonly Target[];
+  /** See `withTargetsAsText`. */
+  readonly targets?: readonly FormerTarget[];
   /** Markdown. Either language may be blank. */
   readonly texts: Readonly<Partial<Record<SectionKey, Said>>>;
   readonly hiddenSections: readonly SectionKey[];
@@ -124,9 +127,10 @@ export interface DatedItem {
 }
 
 export type Display =
-  /** A null text is an unknown value, which only older editions show. `value`, in euros for an amount, is set against a target. */
+  /** A null text is an unknown value, which only older editions show. `value` is that of a count. */
   | { readonly kind: 'figure'; readonly text: Said | null; readonly value?: number | undefined }
   | { readonly kind: 'chart'; readonly bars: readonly Bar[]; readonly shape?: Finding['picture']['kind'] }
+  | { readonly kind: 'block'; readonly block: Said<Block> }
   | { readonly kind: 'champions'; readonly champions: readonly Champion[] }
   | { readonly kind: 'timeline'; readonly items: readonly DatedItem[] }
   | { readonly kind: 'map'; readonly svg: string; readonly credit: string; readonly towns: readonly Bar[] }
@@ -142,11 +146,9 @@ export interface Measure {
   readonly display: Display;
   /** How many organisations or answers it rests on, shown beside it. */
   readonly basis?: Said | undefined;
-  /** For a total, how many organisations it covers. Older editions say so only in `basis`. */
+  /** For a total, how many organisations it covers. */
   readonly covered?: number | undefined;
-  /** In a report on another period, it is that of a whole year. */
-  readonly isYearly?: boolean | undefined;
-  /** Shown beside it, but not beside next year's. */
+  /** Only in editions up to 0.11. Shown beside it, but not beside next year's. */
   readonly target?: Said | undefined;
   /** It covers too little of the directory to be a headline figure. */
   readonly isSparse?: boolean | undefined;
@@ -204,6 +206,8 @@ export interface Content {
   /** The day on which its figures were read. */
   readonly day: string;
   readonly sections: readonly Section[];
+  /** The id of the candidature whose plan it reviews. */
+  readonly planOf?: string | undefined;
   readonly cover?: Photo | undefined;
   /** The territory's label, as checked on that day. */
   readonly label?: { readonly text: Said; readonly url: string } | undefined;

@@ -18,6 +18,7 @@ import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { externalApplications } from '#label/public.ts';
 import { surveyResults } from '#register/public.ts';
+import { withTargetsAsText } from '../content/former-targets.component.ts';
 import { headlineChoices } from '../content/headline-choices.component.ts';
 import { defaultHeadlines, headlinesMax } from '../content/headlines.rules.ts';
 import { reportedQuestions } from '../content/survey.component.ts';
@@ -35,7 +36,7 @@ import { teamReports } from './access.page.ts';
 import { saveDraft } from './actions.ts';
 import { coverField, highlightsField, uploadLimits } from './highlight-fields.page.tsx';
 import { editRefusals, editWords, highlightWords } from './messages.ts';
-import { type Covered, periodField, targetsField } from './period-fields.page.ts';
+import { type Covered, periodField } from './period-fields.page.ts';
 
 const textMax = 10_000;
 const yearsOffered = 10;
@@ -64,7 +65,8 @@ interface Editing {
 async function load(visit: Visit): Promise<Editing> {
   const { ctx } = visit;
   const { drafts, editions, draft, lastEdition } = await teamReports(visit);
-  const stored = 'year' in visit.params ? found(draft ?? lastEdition) : null;
+  const read = 'year' in visit.params ? found(draft ?? lastEdition) : null;
+  const stored = read && { ...read, settings: withTargetsAsText(read.settings) };
   const today = civilDay(ctx.now());
   const thisYear = Number(today.slice(0, 4));
   const recent = Array.from({ length: yearsOffered }, (_, rank) => thisYear - rank);
@@ -200,7 +202,8 @@ function draftFields(visit: Visit, editing: Editing): FormField<Values> {
     introduction: textField('introduction', lang, true),
     signedBy: ask.text(w.signedBy, { hint: w.signedByHint, max: 120 }).or(''),
   };
-  const written = [...dataSections, 'outlook' as const];
+  const { fr, en } = stored.settings.texts.targets ?? noText;
+  const written: SectionKey[] = [...(fr || en ? ['targets' as const] : []), ...dataSections, 'outlook'];
   const asked = written.find((key) => key === visit.url.searchParams.get('partie'));
   const texts = ask.group<Settings['texts']>(
     Object.fromEntries(
@@ -213,7 +216,6 @@ function draftFields(visit: Visit, editing: Editing): FormField<Values> {
   return ask
     .group({
       ...part('period', w.period, { covered }),
-      ...part('targets', sectionTitles.targets, { targets: targetsField }, w.targetsHint),
       ...part('headlines', w.headlines, { headlines: headlinesField(lang) }, w.headlinesHint),
       ...part('introduction', sectionTitles.introduction, foreword),
       ...part('highlights', sectionTitles.highlights, { highlights: highlightsField(visit, stored) }, h.hint),
@@ -234,7 +236,6 @@ function draftFields(visit: Visit, editing: Editing): FormField<Values> {
       ({ year, settings }) => ({
         ...settings,
         covered: { year, period: settings.period },
-        targets: settings.targets ?? [],
         introduction: settings.texts.introduction ?? noText,
         signedBy: settings.signedBy ?? '',
         cohort: settings.cohort ?? '',

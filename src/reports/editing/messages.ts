@@ -17,17 +17,6 @@ export const editWords = {
     fr: 'les données manquent pour cette période.',
     en: 'there is not enough data for this period.',
   },
-  targetsHint: {
-    fr: 'Ce que vous avez promis pour cette période, à un financeur par exemple. Les montants sont en euros.',
-    en: 'What you aimed to reach in this period, as agreed with a funder for instance. Amounts are in euros.',
-  },
-  target: { fr: 'Cible', en: 'Target' },
-  addTarget: { fr: 'Ajouter une cible', en: 'Add a target' },
-  targetMeasure: { fr: 'Chiffre calculé par Totem', en: 'Figure calculated by Totem' },
-  targetValue: { fr: 'Valeur visée', en: 'Value to reach' },
-  ownTarget: { fr: 'Ou un chiffre que vous comptez vous-même', en: 'Or a figure that you count yourself' },
-  targetName: { fr: 'Nom du chiffre', en: 'Name of the figure' },
-  targetResult: { fr: 'Résultat', en: 'Result' },
   headlines: { fr: 'Chiffres à la une', en: 'Headline figures' },
   headlinesHint: {
     fr: 'Ils ouvrent le rapport, en grand et dans cet ordre. Un chiffre inconnu ou d’une partie masquée n’apparaît pas.',
@@ -71,8 +60,8 @@ export const editWords = {
     en: 'Also publish commitments made for a call that is run elsewhere',
   },
   externalHint: {
-    fr: 'Leur texte, leur montant, leur état et le titre du dossier deviennent publics.',
-    en: 'Their wording, amount and status, and the application’s title, become public.',
+    fr: 'Leur texte, leur montant, leur état et le titre du dossier deviennent publics, avec le bilan du projet.',
+    en: 'Their wording, amount and status, and the application’s title, become public, with the review of the project.',
   },
   texts: { fr: 'Vos autres textes', en: 'Your other text' },
   save: { fr: 'Enregistrer et voir l’aperçu', en: 'Save and preview' },
@@ -134,6 +123,7 @@ export const editWords = {
       survey: 'aucune réponse n’a été acceptée pour cette année.',
       cohort:
         'aucun palmarès ne relève de cette année. Un palmarès compte dans un seul rapport, en général celui de l’année de sa publication.',
+      plan: 'le territoire n’a pas de plan labellisé pour cette année, ou c’est celui d’un appel externe, que vous n’avez pas choisi de publier.',
       results: 'le territoire n’a pas de label pour cette année, ou aucun résultat n’est connu.',
       goals: 'aucun résultat d’objectif n’est connu, et aucun engagement n’est à publier.',
     },
@@ -148,6 +138,7 @@ export const editWords = {
       survey: 'no answer has been accepted for this year.',
       cohort:
         'no cohort belongs to this year. A cohort counts in one report only, usually that of the year of its publication.',
+      plan: 'the territory has no labelled plan for this year, or it is that of an external call, which you have not chosen to publish.',
       results: 'the territory has no label for this year, or no result is known.',
       goals: 'no goal has a known result, and there is no commitment to publish.',
     },
@@ -245,6 +236,10 @@ export const publishWords = {
     fr: 'Ces totaux, qui comptent des données confidentielles sans en montrer le détail',
     en: 'These totals, which count confidential data without showing its detail',
   },
+  plan: {
+    fr: 'Le bilan du projet, dont l’état des actions paraît aussi sur la page publique de la candidature',
+    en: 'The review of the project, whose actions also appear on the application’s public page',
+  },
   internal: { fr: 'Ces chiffres de gestion', en: 'These internal figures' },
   external: {
     fr: 'Les engagements pris pour un appel organisé ailleurs',
@@ -283,11 +278,6 @@ export const editRefusals = {
     fr: 'Cette année a déjà 99 rapports. Supprimez un brouillon.',
     en: 'This year already has 99 reports. Delete a draft.',
   },
-  TARGET_UNCLEAR: {
-    fr: 'Choisissez un chiffre calculé par Totem, ou nommez le vôtre, mais pas les deux.',
-    en: 'Choose a figure calculated by Totem, or name your own, but not both.',
-  },
-  TARGET_ZERO: { fr: 'Saisissez une valeur supérieure à zéro.', en: 'Enter a value above zero.' },
   REPORT_CHANGED: {
     fr: 'Le rapport a changé depuis votre aperçu. Relisez-le, puis publiez-le.',
     en: 'The report has changed since your preview. Read it again, then publish it.',

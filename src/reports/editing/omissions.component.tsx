@@ -39,6 +39,7 @@ function remediesFor({ section, measure }: Omission, year: number, reportKey: nu
       ['champions', '/champions/selections'],
       ['pickCohort', `${teamPath}/${reportKey}/modifier?partie=sections`],
     ],
+    plan: [],
     results: [],
     goals: [['champions', '/champions/selections']],
   };

@@ -126,7 +126,7 @@ const partPath = (visit: Visit, part: string): string =>
 /** Links to the parts that the team has not written yet. */
 function Additions({ visit, preview: { content } }: DraftProps): VNode {
   const { lang } = visit;
-  const absent = (['targets', 'introduction', 'highlights', 'outlook'] as const).filter(
+  const absent = (['introduction', 'highlights', 'outlook'] as const).filter(
     (part) => !content.sections.some(({ key }) => key === part),
   );
   const links = [

@@ -37,6 +37,7 @@ export function PublicParts({ visit, reportKey, content, settings }: Props): VNo
   const parts: readonly (readonly [title: string, names: readonly string[]])[] = [
     [w.headlines, headlines(content).map(withValue)],
     [w.sections, content.sections.map((one) => one.title[lang])],
+    [w.plan, entries.filter((one) => one.section === 'plan').map(label)],
     [w.highlights, highlightsOf(content).map((one) => one.title[lang])],
     [w.photos, printedPhotos(content).map((one) => one.alt[lang])],
     [w.champions, championsOf(content).map((one) => one.name)],

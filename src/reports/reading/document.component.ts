@@ -125,10 +125,13 @@ function sectionBlocks(section: Section, printing: Printing): DocumentPart[] {
 
 const [briefFindings, briefChampions, briefTextMax] = [3, 12, 600];
 
-/** A foreword of one short paragraph, and the targets, are not printed again after the brief. */
-function isWhollyInBrief({ key, text }: Section): boolean {
+/** A foreword of one short paragraph, and an earlier release's table of targets, are not printed again after the brief. */
+function isWhollyInBrief({ key, text, entries }: Section): boolean {
   const isShort = (one: string): boolean => openingOf(one) === one.trim();
-  return key === 'targets' || (key === 'introduction' && Object.values(text).every(isShort));
+  return (
+    (key === 'targets' && entries.length > 0) ||
+    (key === 'introduction' && Object.values(text).every(isShort))
+  );
 }
 
 /** The first paragraph of a foreword, unless it is long. */

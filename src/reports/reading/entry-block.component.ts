@@ -36,6 +36,8 @@ function contentOf(entry: Entry, year: number, lang: Lang): BlockContent {
     }
     case 'chart':
       return { kind: 'chart', shape: display.shape ?? 'bars', items: display.bars.map(itemOf) };
+    case 'block':
+      return display.block[lang];
     case 'champions':
       return { kind: 'profiles', items: display.champions.map((one) => profileOf(one, lang)) };
     case 'timeline':

@@ -1,4 +1,8 @@
 export const readingWords = {
+  review: {
+    fr: (year: number) => `Bilan ${year} du projet`,
+    en: (year: number) => `Review of the project for ${year}`,
+  },
   colon: { fr: '\u00a0: ', en: ': ' },
   unknown: { fr: 'non connu', en: 'not known' },
   contents: { fr: 'Sommaire', en: 'Contents' },

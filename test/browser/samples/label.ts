@@ -15,6 +15,7 @@ export const labelSamples: Readonly<Record<string, string | null>> = {
     '/candidatures/digital-grenoble-repetition/dossier/deliberations',
   // The same form as above, filled in; the example records no such vote.
   '/candidatures/:slug/dossier/deliberations/:id': null,
+  '/candidatures/:slug/suivi/bilan': '/candidatures/digital-grenoble-2014/suivi/bilan',
   '/candidatures/:slug/suivi/votes': '/candidatures/digital-grenoble-2014/suivi/votes',
   '/candidatures/:slug/dossier/plan/equipe': '/candidatures/digital-grenoble-2014/dossier/plan/equipe',
   '/candidatures/:slug/dossier/plan/equipe/:id':

@@ -37,6 +37,8 @@ interface Props {
   readonly shown: ShownPage;
   readonly isPreview?: boolean;
   readonly isLabelled?: boolean | undefined;
+  /** The plan's last published review. */
+  readonly review?: VNode | null | undefined;
 }
 
 export function AnnouncementPage(props: Props): VNode {
@@ -48,6 +50,7 @@ export function AnnouncementPage(props: Props): VNode {
     <div class="campaign">
       <Hero {...props} />
       <Figures {...props} />
+      {props.review}
       <section class="campaign-why" aria-labelledby="pourquoi">
         <h2 id="pourquoi">{w.why}</h2>
         <div>

@@ -52,6 +52,7 @@ export async function announcedPage(
           visit={visit}
           shown={await readShownPage(visit.ctx, announced)}
           isLabelled={procedure?.isLabelled}
+          review={await visit.site.publishedReview?.(visit, announced)}
         />
         {!isOurs && <Actions visit={visit} shown={actions} folded={[]} />}
         {procedure?.body}

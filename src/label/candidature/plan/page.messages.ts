@@ -163,6 +163,7 @@ export const remarkWords = {
 
 export const recordWords = {
   reason: { fr: 'Raison du changement', en: 'Reason for the change' },
+  reasonHint: { fr: 'Elle figurera dans le bilan annuel.', en: 'It will appear in the yearly review.' },
   removalReason: { fr: 'Raison du retrait', en: 'Reason for removing it' },
   action: { fr: 'Modifier l’action', en: 'Edit the action' },
   funding: { fr: 'Modifier le financement', en: 'Edit the funding line' },

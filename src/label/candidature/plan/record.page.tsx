@@ -132,7 +132,9 @@ function buttonChanges(draft: PlanDraft, { id, removed }: Located, act: string):
 }
 
 function reasonField({ stage }: Located, label: Said): FormField<string | null> {
-  return stage === 'labelled' ? ask.text(label, { max: 1000 }) : ask.fixed(null);
+  return stage === 'labelled'
+    ? ask.text(label, { hint: recordWords.reasonHint, max: 1000 })
+    : ask.fixed(null);
 }
 
 function buttonsOf({ lang }: Visit, { stage, id, draft, removed }: Located): Button[] {

@@ -22,6 +22,7 @@ import { planPath } from '../../candidature/plan/paths.rules.ts';
 import { supportPermissions } from '../../core/permissions.ts';
 import type { News, PlanProgress } from '../../model/progress.rules.ts';
 import { followUpWords } from '../follow-up/messages.ts';
+import { reviewButtons } from '../review/buttons.component.tsx';
 import { actionStateNames, newsWords, projectWords } from './messages.ts';
 import { projectPath, stockPath } from './paths.rules.ts';
 import { readPlanProgress } from './queries.ts';
@@ -184,6 +185,7 @@ async function showProject(
       },
       headers: { 'cache-control': 'private, no-store' },
       actions: [
+        ...reviewButtons(visit, slug, year),
         { path: `${stockPath(slug)}?annee=${year}`, label: w.takeStock, main: true },
         { path: planPath(slug), label: w.changePlan },
         { path: `${label}/suivi`, label: followUpWords.title[lang] },
