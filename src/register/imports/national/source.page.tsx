@@ -5,6 +5,7 @@ import { withPauses } from '#kit/base/sequence.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { standardDate } from '#kit/dates/parse-date.ts';
 import { TextField } from '#kit/forms/fields.tsx';
+import { formWords } from '#kit/forms/messages.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { ChoiceFault } from '#kit/imports/answers.ts';
 import type { ChoicesFormProps, FieldState } from '#kit/imports/choices-form.tsx';
@@ -42,6 +43,7 @@ function SourceFields({ lang, one, field }: { lang: Lang; one: ImportNow; field:
           name={`source-${key}`}
           label={w[labels[key]]}
           value={isOwnFile(one) ? '' : (one.source[key] ?? '')}
+          {...((key === 'published' || key === 'licence') && { optional: formWords.optional[lang] })}
           {...(key === 'published' && { hint: w.sPublishedHint })}
         />
       ))}
