@@ -114,6 +114,16 @@ function openState({ start, end }: PlanAction, said: News | undefined, day: stri
   return isPast(start) ? 'underWay' : 'upcoming';
 }
 
+/** An action that is dropped after its start may have spent something that year. Until that is known, the year keeps its cost. */
+function costEnd(
+  { start }: PlanAction,
+  spent: ReadonlyMap<number, number | null>,
+  ended: PartialDate | null,
+): PartialDate | null {
+  if (ended === null || (start !== null && earliestDay(start) > ended)) return ended;
+  return (spent.get(yearOf(ended)) ?? null) === null ? String(yearOf(ended) + 1).padStart(4, '0') : ended;
+}
+
 function actionProgress(
   records: Records,
   action: PlanAction,
@@ -134,13 +144,19 @@ function actionProgress(
   const quietDays = quietSince && hasBegun && !action.isRunningCosts ? daysBetween(quietSince, day) : 0;
   const silentDays = quietDays > silenceDays ? quietDays : null;
   const filed = byId(records.filed?.actions, action.id);
+  const spent = amountsByYear(own);
   return {
     action,
     filed,
     state: silentDays && state !== 'late' ? 'silent' : state,
     reportedState: said?.state ?? null,
     expectedEnd: said?.expectedEnd ?? null,
-    years: yearAmounts(records, { filed: filed?.cost, planned: action.cost }, amountsByYear(own), ended),
+    years: yearAmounts(
+      records,
+      { filed: filed?.cost, planned: action.cost },
+      spent,
+      costEnd(action, spent, ended),
+    ),
     targets: targets
       .filter(({ actionId }) => actionId === action.id)
       .map((one) => targetProgress(records, one)),
