@@ -48,6 +48,7 @@ import { letterRequestRoutes } from '#label/candidature/campaign/routes.ts';
 import { eyesOf } from '#label/candidature/candidatures/access.page.ts';
 import { listCandidatures } from '#label/candidature/candidatures/queries.ts';
 import { guarded } from '#label/candidature/candidatures/route-guards.page.ts';
+import { withFirstStep } from '#label/candidature/drafting/frame.page.tsx';
 import { labelSignUps } from '#label/candidature/sign-up/actions.ts';
 import { draftsFollowPerimeter } from '#label/corrections/perimeter.page.ts';
 import { labelHandover } from '#label/examination/examination/handover.actions.ts';
@@ -197,7 +198,7 @@ export function routesWith(
       { offers: [championsOffer], follow: draftsFollowPerimeter },
     ),
   ];
-  const withMailings = [...declared, ...mailingRoutes(declared, mailingSources)];
+  const withMailings = [...declared.map(withFirstStep), ...mailingRoutes(declared, mailingSources)];
   const all = withPasskeys([...withMailings, ...listViewRoutes(withMailings)]);
   const pages = new Set(all.flatMap((one) => (one.method === 'GET' ? [one.path] : [])));
   return bySpecificity(

@@ -133,12 +133,10 @@ export interface SiteFrame {
   readonly menu?: WorkspaceMenu | undefined;
   /** Set on all the pages of one record, such as a dossier. */
   readonly record?: {
-    /** They replace the page's own. */
+    /** The page's own become small buttons. */
     readonly tabs: readonly RecordTab[];
     /** Drawn above the body. */
     readonly notice?: VNode | null;
-    /** Cards of the side column, before the page's own. */
-    readonly side?: VNode | null;
     /** Whether the reader may follow a crumb. */
     opens(path: string): boolean;
   };

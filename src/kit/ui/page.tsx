@@ -300,15 +300,8 @@ function ListTop({ visit, options, head }: { visit: Visit; options: DrawnOptions
 }
 
 function Content({ visit, options }: { visit: Visit; options: DrawnOptions }): VNode {
-  const { heading, notice, body } = options;
+  const { heading, notice, body, side } = options;
   const { menu, record, PageForms } = visit.site;
-  const recordSide = heading && record?.side;
-  const side = (options.side || recordSide) && (
-    <>
-      {recordSide}
-      {options.side}
-    </>
-  );
   return (
     <>
       {menu && (options.frame ?? 'site') === 'site' ? (

@@ -1,7 +1,6 @@
 /** What the team reads in its own file: tasks, questions, figures, conflicts, completeness. */
 export const dossierWords = {
   dossier: { fr: 'Le dossier', en: 'Application' },
-  dossierOf: { fr: (title: string) => `Dossier : ${title}`, en: (title: string) => `Application: ${title}` },
   lead: {
     fr: 'Vous pouvez remplir le dossier à plusieurs. Les réponses sont enregistrées automatiquement. Si vous laissez un élément vide, indiquez pourquoi.',
     en: 'Several people can work on the application. Answers are saved automatically. If you leave an item blank, explain why.',
@@ -23,8 +22,6 @@ export const dossierWords = {
   },
   pieces: { fr: 'Pièces', en: 'Documents' },
   team: { fr: 'L’équipe', en: 'Team' },
-  since: { fr: (day: string) => `depuis le ${day}`, en: (day: string) => `since ${day}` },
-  erased: { fr: 'personne effacée', en: 'deleted person' },
   resume: { fr: 'Continuer le dossier', en: 'Continue the application' },
   outline: { fr: 'Plan du dossier', en: 'Outline' },
   missingCount: {
@@ -197,12 +194,19 @@ export const dossierWords = {
 
 /** The rooms of the file. */
 export const dossierNavWords = {
-  plan: { fr: 'Projet', en: 'Project' },
-  writing: { fr: 'Rédaction', en: 'Writing' },
+  overview: { fr: 'Vue d’ensemble', en: 'Overview' },
+  territory: { fr: '1 Territoire', en: '1 Territory' },
+  plan: { fr: '2 Projet', en: '2 Project' },
+  support: { fr: '3 Soutiens', en: '3 Support' },
+  answers: { fr: '4 Réponses', en: '4 Answers' },
+  documents: { fr: '5 Documents', en: '5 Documents' },
+  findings: { fr: 'Constats', en: 'Findings' },
+  importList: { fr: 'Importer une liste', en: 'Import a list' },
+  champions: { fr: 'Champions', en: 'Champions' },
+  actions: { fr: 'Actions et budget', en: 'Actions and budget' },
+  questionnaire: { fr: 'Questionnaire', en: 'Questionnaire' },
   people: { fr: 'Contributeurs', en: 'Contributors' },
-  support: { fr: 'Soutiens', en: 'Support' },
   sending: { fr: 'Vérifier et déposer', en: 'Check and submit' },
-  afterwards: { fr: 'Après le dépôt', en: 'After submission' },
   cover: { fr: 'Couverture', en: 'Cover' },
   publicPage: { fr: 'Page publique', en: 'Public page' },
   write: { fr: 'Rédiger le dossier', en: 'Write the application' },
@@ -213,7 +217,6 @@ export const dossierNavWords = {
   talk: { fr: 'Présentation orale', en: 'Talk' },
   councilNote: { fr: 'Note pour le conseil', en: 'Note for the council' },
   vote: { fr: 'Délibération', en: 'Council resolution' },
-  tasks: { fr: 'Liste des tâches', en: 'Task list' },
   pieces: { fr: 'Pièces', en: 'Documents' },
   letters: { fr: 'Lettres de soutien', en: 'Letters of support' },
   commitments: { fr: 'Engagements', en: 'Commitments' },

@@ -31,7 +31,7 @@ export function callItems(call: CallContent): readonly CallItem[] {
         .map(
           (one): CallItem => ({
             ...{ kind: 'indicator', key: one.key, name: one.name },
-            path: `/dossier/chiffres/${one.key}`,
+            path: `/dossier/chiffres#chiffre-${one.key}`,
           }),
         ),
     ]),

@@ -63,9 +63,7 @@ const sourceFields: FormField<SectionSource> = ask.group<SectionSource>({
   publisher: plainText(w.publisher),
   url: urlField(w.url).or(undefined),
   published: dateField(w.published).or(undefined),
-  mark: ask
-    .one<Mark>(w.mark, sourceMarks, (value, lang) => ({ value, label: `${value} — ${w[value][lang]}` }))
-    .or(undefined),
+  mark: ask.one<Mark>(w.mark, sourceMarks, (value, lang) => ({ value, label: w[value][lang] })).or(undefined),
 });
 
 export function headingFields(

@@ -54,6 +54,9 @@ export function PageTop({ visit, menu, options }: Props): VNode {
       </div>
       {hasSectionTabs && <GroupedPages visit={visit} menu={menu} />}
       {hasSectionTabs && tabs.length > 0 && <Tabs visit={visit} tabs={tabs} kind="views" />}
+      {options.tabs && options.tabs !== tabs && options.tabs.length > 0 && (
+        <Tabs visit={visit} tabs={options.tabs} kind="views" />
+      )}
     </>
   );
 }

@@ -113,12 +113,7 @@ function questionnaireTasks(draft: DraftQuestionnaire): TaskGroup {
 /** Where a thing is filled in, below `/candidatures/:slug`. */
 function taskPath(kind: Missing['kind'], key: string): string {
   if (kind === 'question') return `/dossier/questions/${key}`;
-  return kind === 'indicator' ? `/dossier/chiffres/${key}` : `/dossier/pieces#${key}`;
-}
-
-/** Where the team's own page leads for a thing: for a figure, to its row of the grid. */
-export function writingPath({ kind, key, path }: Pick<Task, 'kind' | 'key' | 'path'>): string {
-  return kind === 'indicator' ? `/dossier/chiffres#chiffre-${key}` : path;
+  return kind === 'indicator' ? `/dossier/chiffres#chiffre-${key}` : `/dossier/pieces#${key}`;
 }
 
 /** A waived task that nobody filled in is not to do. */

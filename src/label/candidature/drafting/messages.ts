@@ -6,6 +6,7 @@ export const draftingWords = {
     fr: (when: string) => `Date limite dépassée : ${when}`,
     en: (when: string) => `Deadline passed: ${when}`,
   },
+  pages: { fr: 'Pages de cette étape', en: 'Pages of this step' },
   edit: { fr: 'Modifier', en: 'Edit' },
   newComments: {
     fr: (count: number, question: string) =>
@@ -42,26 +43,7 @@ export const versionWords = {
 } as const;
 
 export const stageWords = {
-  champions: { fr: 'Champions', en: 'Champions' },
-  named: {
-    fr: (count: number) => (count === 0 ? 'aucun nommé' : counted(count, 'fr', 'nommé')),
-    en: (count: number) => (count === 0 ? 'none named' : `${count} named`),
-  },
-  dossier: { fr: 'Dossier', en: 'Application' },
-  filled: {
-    fr: (done: number, all: number) => `${counted(done, 'fr', 'élément')} sur ${all}`,
-    en: (done: number, all: number) => `${done} of ${counted(all, 'en', 'item')}`,
-  },
-  letters: {
-    fr: (signed: number, asked: number) => `${counted(signed, 'fr', 'lettre')} sur ${asked}`,
-    en: (signed: number, asked: number) => `${signed} of ${counted(asked, 'en', 'letter')}`,
-  },
-  noLetter: { fr: 'aucune lettre demandée', en: 'no letter requested' },
-  vote: { fr: 'Vote du conseil', en: 'Council’s vote' },
-  awaited: { fr: 'attendu', en: 'awaited' },
-  noVote: { fr: 'aucun vote', en: 'no vote yet' },
   noDeadline: { fr: 'sans date limite connue', en: 'no known deadline' },
-  notAdopted: { fr: 'non adoptée', en: 'not adopted' },
   by: { fr: (day: string) => `jusqu’au ${day}`, en: (day: string) => `by ${day}` },
   closed: { fr: (day: string) => `clos le ${day}`, en: (day: string) => `closed on ${day}` },
 } as const;

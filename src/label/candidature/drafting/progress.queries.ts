@@ -2,6 +2,8 @@ import type { CitedDeliberation } from '#council/public.ts';
 import { cached } from '#journal/public.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { Missing } from '../../model/completeness.rules.ts';
+import type { Plan } from '../../model/plan.rules.ts';
 import type { AnswerBlock } from '../../model/rich-answer.rules.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { dossierVotes } from '../commitments/resolutions.queries.ts';
@@ -9,20 +11,27 @@ import { readDraft } from '../dossier/draft.queries.ts';
 import { championsBlock } from '../dossier/embeds/champions.queries.ts';
 import { readAssets } from '../dossier/embeds/queries.ts';
 import { directoryReader } from '../dossier/figures/counts.queries.ts';
-import { type Progress, progressOf, tasksOf } from '../dossier/tasks.rules.ts';
+import { missingFrom, type Progress, progressOf, tasksOf } from '../dossier/tasks.rules.ts';
 import { councilsToVote } from '../filing/vote-warnings.queries.ts';
 import { teamLetters } from '../letters/requests/queries.ts';
 import { isAwaited } from '../letters/requests/rules.ts';
+import { readPlan } from '../plan/queries.ts';
+import { selectionsPath } from './steps.rules.ts';
 
 export interface DraftProgress {
   readonly writing: Progress;
+  readonly missing: readonly Missing[];
+  /** How many answers are not marked as ready. */
+  readonly inProgress: number;
+  readonly hasText: boolean;
+  /** Where the first thing that the call asks for is filled in, below `/candidatures/:slug`. */
+  readonly firstPath: string;
+  readonly plan: Plan;
   readonly letters: {
     /** The requests that were not set aside, nor answered by another letter. */
     readonly asked: number;
     readonly signed: number;
     readonly awaited: number;
-    /** The latest few. */
-    readonly signatories: readonly string[];
   };
   readonly votes: readonly CitedDeliberation[];
   /** A council is convened on the dossier, or was sent a note, and has not voted. */
@@ -31,15 +40,19 @@ export interface DraftProgress {
   readonly champions: { readonly block: AnswerBlock | null; readonly path: string } | null;
 }
 
-const signatoriesMax = 4;
-
 /** How far each part of an application is, for its team. */
 export const draftProgress: (ctx: Ctx, draft: Candidature) => Promise<DraftProgress> = cached({
   key: (_: Ctx, { id }: Candidature) => id,
   load: async (ctx: Ctx, draft: Candidature): Promise<DraftProgress> => {
-    const groups = tasksOf(draft.call.content, await readDraft(ctx, draft.id));
+    const saved = await readDraft(ctx, draft.id);
+    const tasks = tasksOf(draft.call.content, saved).flatMap((group) => group.tasks);
     return {
-      writing: progressOf(groups.flatMap((group) => group.tasks)),
+      writing: progressOf(tasks),
+      missing: missingFrom(draft.call.content, saved),
+      inProgress: tasks.filter(({ state }) => state === 'in-progress').length,
+      hasText: saved.answers.some(({ text }) => text.trim() !== ''),
+      firstPath: tasks[0]?.path ?? '/dossier/lecture',
+      plan: await readPlan(ctx, draft.id),
       letters: await letterCounts(ctx, draft.id),
       votes: await dossierVotes(ctx, draft),
       awaitsVote: (await councilsToVote(ctx, draft)).length > 0,
@@ -52,13 +65,10 @@ async function letterCounts(ctx: Ctx, candidatureId: string): Promise<DraftProgr
   const requests = (await teamLetters(ctx, candidatureId)).filter(
     ({ state }) => state !== 'revoked' && state !== 'answered',
   );
-  const signed = requests.filter(({ state }) => state === 'signed');
-  const latest = signed.toSorted((a, b) => b.since.getTime() - a.since.getTime()).slice(0, signatoriesMax);
   return {
     asked: requests.length,
-    signed: signed.length,
+    signed: requests.filter(({ state }) => state === 'signed').length,
     awaited: requests.filter(isAwaited).length,
-    signatories: latest.map((one) => one.structureName),
   };
 }
 
@@ -68,5 +78,5 @@ async function champions(ctx: Ctx, { id, slug }: Candidature): Promise<DraftProg
     if (kind === 'block' && content.kind === 'champions')
       return { block: content, path: `/candidatures/${slug}/dossier/lecture` };
   const directory = hasArea(ctx, 'champions') ? await directoryReader(ctx, id) : null;
-  return directory && { block: await championsBlock(directory), path: '/champions/selections' };
+  return directory && { block: await championsBlock(directory), path: selectionsPath };
 }

@@ -7,7 +7,7 @@ import { fileWords } from '../letters/files/messages.ts';
 import { modelWords } from '../letters/model/messages.ts';
 
 const steps = [
-  ['', w.writing, 'candidature label rédiger question'],
+  ['', w.overview, 'candidature label rédiger question'],
   ['/lecture', w.wholeDraft, 'relire imprimer pdf docx word proofread print'],
   ['/word', w.word, 'docx corrections relecture upload'],
   ['/pieces', w.pieces, 'joindre annexe attach'],

@@ -1,16 +1,18 @@
-import type { VNode } from 'preact';
 import type { RecordTab, Visit } from '#kit/http/visit.ts';
+import { findingsPath } from '#register/public.ts';
 import { dossierNavWords } from '../../core/dossier.messages.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { isWriterPage } from '../candidatures/writer-pages.rules.ts';
+import { importListPath, type StepKey, selectionsPath } from './steps.rules.ts';
 
 type Name = keyof typeof dossierNavWords;
+type Tab = StepKey | 'overview';
 
 interface DossierPage {
   readonly name: Name;
-  readonly tab: Name;
-  /** Below `/candidatures/:slug/`. */
+  readonly tab: Tab;
+  /** Below `/candidatures/:slug/`, unless it starts with a slash. */
   readonly path: string;
   /** For a call of this site only, or for an external one only. */
   readonly only?: 'here' | 'external';
@@ -20,100 +22,104 @@ interface DossierPage {
 
 /** In the order of the work. A tab leads to its first page. */
 const pages: readonly DossierPage[] = [
-  { tab: 'plan', name: 'plan', path: 'dossier/plan' },
-  { tab: 'plan', name: 'mission', path: 'dossier/plan/equipe' },
-  { tab: 'writing', name: 'tasks', path: 'dossier', covers: ['externe/appel'] },
-  { tab: 'writing', name: 'write', path: 'dossier/questions' },
-  { tab: 'writing', name: 'figures', path: 'dossier/chiffres' },
-  { tab: 'writing', name: 'wholeDraft', path: 'dossier/lecture' },
-  { tab: 'writing', name: 'pieces', path: 'dossier/pieces' },
-  { tab: 'writing', name: 'governance', path: 'dossier/gouvernance' },
-  { tab: 'writing', name: 'cover', path: 'dossier/couverture' },
-  { tab: 'writing', name: 'word', path: 'dossier/word' },
-  { tab: 'people', name: 'team', path: 'dossier/equipe' },
-  { tab: 'people', name: 'owners', path: 'dossier/responsables' },
-  { tab: 'support', name: 'letters', path: 'dossier/lettres' },
-  { tab: 'support', name: 'commitments', path: 'dossier/engagements' },
-  { tab: 'support', name: 'publicPage', path: 'dossier/annonce' },
-  { tab: 'support', name: 'talk', path: 'dossier/presentation' },
-  { tab: 'support', name: 'councilNote', path: 'dossier/notes', covers: ['dossier/assemblee'] },
-  { tab: 'support', name: 'vote', path: 'dossier/deliberations' },
-  { tab: 'sending', name: 'check', path: 'dossier/verification', covers: ['depots', 'dossier/retrait'] },
-  { tab: 'sending', name: 'file', path: 'depot', only: 'here' },
-  { tab: 'sending', name: 'outcome', path: 'externe', only: 'external' },
+  { tab: 'overview', name: 'overview', path: 'dossier', covers: ['externe/appel'] },
   {
-    tab: 'afterwards',
+    tab: 'overview',
     name: 'exchanges',
     path: 'dossier/echanges',
     only: 'here',
     covers: ['dossier/visites', 'dossier/observations'],
   },
-  { tab: 'afterwards', name: 'challenge', path: 'dossier/recusations', only: 'here' },
-  { tab: 'afterwards', name: 'decision', path: 'decision', only: 'here' },
-  { tab: 'afterwards', name: 'thread', path: 'fil', only: 'here' },
-  { tab: 'afterwards', name: 'progress', path: 'suivi' },
+  { tab: 'overview', name: 'challenge', path: 'dossier/recusations', only: 'here' },
+  { tab: 'overview', name: 'decision', path: 'decision', only: 'here' },
+  { tab: 'overview', name: 'thread', path: 'fil', only: 'here' },
+  { tab: 'overview', name: 'progress', path: 'suivi' },
+  { tab: 'territory', name: 'findings', path: findingsPath },
+  { tab: 'territory', name: 'importList', path: importListPath, covers: ['/acteurs/imports'] },
+  { tab: 'territory', name: 'champions', path: selectionsPath, covers: ['/champions'] },
+  { tab: 'plan', name: 'actions', path: 'dossier/plan' },
+  { tab: 'plan', name: 'mission', path: 'dossier/plan/equipe' },
+  { tab: 'plan', name: 'governance', path: 'dossier/gouvernance' },
+  { tab: 'support', name: 'letters', path: 'dossier/lettres' },
+  { tab: 'support', name: 'commitments', path: 'dossier/engagements' },
+  { tab: 'support', name: 'councilNote', path: 'dossier/notes', covers: ['dossier/assemblee'] },
+  { tab: 'support', name: 'vote', path: 'dossier/deliberations' },
+  { tab: 'answers', name: 'write', path: 'dossier/questions' },
+  { tab: 'answers', name: 'questionnaire', path: 'dossier/questionnaire' },
+  { tab: 'answers', name: 'figures', path: 'dossier/chiffres' },
+  { tab: 'answers', name: 'pieces', path: 'dossier/pieces' },
+  { tab: 'answers', name: 'word', path: 'dossier/word' },
+  { tab: 'answers', name: 'people', path: 'dossier/equipe' },
+  { tab: 'answers', name: 'owners', path: 'dossier/responsables' },
+  { tab: 'documents', name: 'wholeDraft', path: 'dossier/lecture' },
+  { tab: 'documents', name: 'cover', path: 'dossier/couverture' },
+  { tab: 'documents', name: 'talk', path: 'dossier/presentation' },
+  { tab: 'documents', name: 'publicPage', path: 'dossier/annonce' },
+  { tab: 'documents', name: 'check', path: 'dossier/verification', covers: ['depots', 'dossier/retrait'] },
+  { tab: 'documents', name: 'file', path: 'depot', only: 'here' },
+  { tab: 'documents', name: 'outcome', path: 'externe', only: 'external' },
 ];
 
-const tabsByPath = pages
-  .flatMap(({ tab, path, only, covers = [] }) => [path, ...covers].map((root) => ({ tab, root, only })))
+const pagesByRoot = pages
+  .flatMap((page) => [page.path, ...(page.covers ?? [])].map((root) => ({ page, root })))
   .sort((a, b) => b.root.length - a.root.length);
 
 export function opensPage({ viewer }: Visit, path: string): boolean {
   return viewer.acting?.role !== 'territory_writer' || isWriterPage(path);
 }
 
-/** The dossier's tabs, then the pages of the current one. A tab with one page takes its name. */
+function offeredPages(visit: Visit, candidature: Candidature): DossierPage[] {
+  const { state, standing, renews, call, isExternal } = candidature;
+  const isOpen = mayStillChange(state);
+  const isPast = standing === 'historical';
+  const { criteria, indicators, questionnaire } = call.content;
+  const [firstQuestion] = criteria.flatMap((one) => one.questions);
+  const isShown: Partial<Record<Name, boolean>> = {
+    write: isOpen && firstQuestion !== undefined,
+    questionnaire: isOpen && Boolean(questionnaire),
+    figures: isOpen && indicators.length > 0,
+    cover: isOpen,
+    word: isOpen,
+    progress: renews === null,
+    actions: !isPast,
+    talk: !isPast,
+    councilNote: !isPast,
+    publicPage: !isPast,
+  };
+  return pages
+    .filter(({ name, only }) => (isShown[name] ?? true) && only !== (isExternal ? 'here' : 'external'))
+    .map((one) => ({
+      ...one,
+      path: fullPath(candidature, one.path) + (one.name === 'write' ? `/${firstQuestion?.key}` : ''),
+    }))
+    .filter(({ path }) => opensPage(visit, path));
+}
+
+function fullPath({ slug }: Candidature, path: string): string {
+  return path.startsWith('/') ? path : `/candidatures/${slug}/${path}`;
+}
+
 interface DossierLinks {
-  readonly tabs: readonly RecordTab[];
-  /** The pages of the current tab, when it has several. */
-  readonly pages: VNode | null;
+  readonly tabs: readonly (RecordTab & { readonly key: Tab })[];
+  /** The pages of the current tab. */
+  readonly pages: readonly RecordTab[];
 }
 
 export function dossierLinks(visit: Visit, candidature: Candidature): DossierLinks {
-  const base = `/candidatures/${candidature.slug}/`;
   const label = (name: Name): string => dossierNavWords[name][visit.lang];
-  const isOpen = mayStillChange(candidature.state);
-  const otherKind = candidature.isExternal ? 'here' : 'external';
-  const { criteria, indicators } = candidature.call.content;
-  const [firstQuestion] = criteria.flatMap((one) => one.questions);
-  const offered = pages
-    .filter(
-      ({ name }) => (name !== 'write' || firstQuestion) && (name !== 'figures' || indicators.length > 0),
-    )
-    .filter(({ only }) => only !== otherKind)
-    .filter(({ name }) => !['write', 'figures', 'cover', 'word'].includes(name) || isOpen)
-    .filter(({ name }) => name !== 'progress' || candidature.renews === null)
-    .filter(
-      ({ name }) =>
-        !['plan', 'talk', 'councilNote', 'publicPage'].includes(name) ||
-        candidature.standing !== 'historical',
-    )
-    .map((one) => ({
-      ...one,
-      path: base + one.path + (one.name === 'write' ? `/${firstQuestion?.key}` : ''),
-    }))
-    .filter(({ path }) => opensPage(visit, path));
-  const groups = Map.groupBy(offered, (one) => one.tab);
-  const current =
-    tabsByPath.find(({ root, only }) => only !== otherKind && `${visit.path}/`.startsWith(`${base}${root}/`))
-      ?.tab ?? 'writing';
-  const tabs = [...groups].flatMap(([tab, own]) => {
+  const groups = Map.groupBy(offeredPages(visit, candidature), (one) => one.tab);
+  const open = pagesByRoot.find(({ root }) =>
+    `${visit.path}/`.startsWith(`${fullPath(candidature, root)}/`),
+  )?.page;
+  const current = open?.tab ?? (visit.path.startsWith('/candidatures/') ? 'overview' : 'territory');
+  const tabs = [...groups].flatMap(([key, own]) => {
     // Letters end with the draft, and commitments go on.
-    const first = own.find(({ name }) => isOpen || name !== 'letters');
-    return first
-      ? [{ path: first.path, label: label(own.length > 1 ? tab : first.name), current: tab === current }]
-      : [];
+    const first = own.find(({ name }) => mayStillChange(candidature.state) || name !== 'letters');
+    return first ? [{ key, path: first.path, label: label(key), current: key === current }] : [];
   });
-  const siblings = groups.get(current) ?? [];
-  if (siblings.length < 2) return { tabs, pages: null };
-  const links = (
-    <nav class="side-links dossier-pages" aria-label={label(current)}>
-      {siblings.map(({ name, path }) => (
-        <a key={name} href={visit.href(path)} aria-current={path === visit.path ? 'page' : undefined}>
-          {label(name)}
-        </a>
-      ))}
-    </nav>
-  );
-  return { tabs, pages: links };
+  const own = (groups.get(current) ?? []).filter(({ name }) => name !== 'overview');
+  return {
+    tabs,
+    pages: own.map(({ name, path }) => ({ path, label: label(name), current: name === open?.name })),
+  };
 }

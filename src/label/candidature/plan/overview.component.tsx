@@ -83,11 +83,9 @@ interface Props {
   /** The links between the pages of each table. */
   readonly actionPages: ComponentChildren;
   readonly linePages: ComponentChildren;
-  /** What the dossier's other pages have in their side column. */
-  readonly side: ComponentChildren;
 }
 
-export function PlanOverview({ view, state, actionPages, linePages, side }: Props): VNode {
+export function PlanOverview({ view, state, actionPages, linePages }: Props): VNode {
   const { visit, slug, plan } = view;
   const w = inLang(planWords, visit.lang);
   const grid = gridOf(visit.lang, state);
@@ -112,7 +110,6 @@ export function PlanOverview({ view, state, actionPages, linePages, side }: Prop
         <div class="plan">
           {state && <PlanRemarks visit={visit} slug={slug} plan={plan} findings={view.findings} />}
           <Team view={view} />
-          {side}
         </div>
       </div>
     </div>

@@ -1,5 +1,5 @@
 // /candidatures/:slug/dossier/plan
-import type { ComponentChildren, VNode } from 'preact';
+import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { isId, newId } from '#kit/base/ids.ts';
 import { ok, refuse } from '#kit/base/result.ts';
@@ -147,7 +147,7 @@ function withRows<Row extends { readonly id: string }>(
 }
 
 async function draw(visit: Visit, { candidature, seen }: Edited): Promise<Response> {
-  const { ctx, lang, site, url } = visit;
+  const { ctx, lang, url } = visit;
   const w = inLang(planWords, lang);
   const { id, slug } = candidature;
   const stage = await planStage(ctx, candidature);
@@ -176,8 +176,7 @@ async function draw(visit: Visit, { candidature, seen }: Edited): Promise<Respon
     actions: withRows(plan.actions, actions, asked),
     lines: withRows(plan.funding, lines, asked),
   };
-  const side: ComponentChildren = site.record?.side;
-  const parts = { view, actionPages: actions.links, linePages: lines.links, side };
+  const parts = { view, actionPages: actions.links, linePages: lines.links };
   const names = tableRows(view).flatMap((row) =>
     Object.keys(row.texts).map((column) => cellName(row.id, column)),
   );
@@ -186,9 +185,7 @@ async function draw(visit: Visit, { candidature, seen }: Edited): Promise<Respon
     seen: new Map([cellName(headRow, 'ambition'), ...names].map((name) => [name, ''])),
     draw: (drawing) => <PlanOverview {...parts} state={drawing.state} />,
   };
-  // The tables need the page's width, so the dossier's side column goes beside the funders.
-  const wide = site.record ? { ...visit, site: { ...site, record: { ...site.record, side: null } } } : visit;
-  return page(wide, {
+  return page(visit, {
     title: w.title,
     ...dossierFrame(lang, candidature),
     headers: { 'cache-control': 'private, no-store' },

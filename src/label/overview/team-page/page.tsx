@@ -1,6 +1,5 @@
-import type { VNode } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { may } from '#kit/context/viewer.ts';
 import { redirect } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -12,7 +11,7 @@ import { lastEdition } from '../../call/calls/queries.ts';
 import { ownDossier } from '../../candidature/candidatures/access.page.ts';
 import { NextStep } from '../../candidature/candidatures/desk.component.tsx';
 import { externalCall } from '../../candidature/candidatures/external.queries.ts';
-import { dossierFrame, publicCrumbs } from '../../candidature/candidatures/navigation.component.tsx';
+import { dossierFrame } from '../../candidature/candidatures/navigation.component.tsx';
 import { fileNow } from '../../candidature/candidatures/progress.queries.ts';
 import type { Candidature } from '../../candidature/candidatures/queries.ts';
 import {
@@ -25,17 +24,15 @@ import {
   awaitedRequests,
   requestPath,
 } from '../../candidature/dossier/awaited-requests.component.tsx';
-import { readDraft, type SavedDraft } from '../../candidature/dossier/draft.queries.ts';
-import { missingFrom, tasksOf, writingPath } from '../../candidature/dossier/tasks.rules.ts';
 import { uploadPath } from '../../candidature/dossier/word/access.page.ts';
-import { visibleTeamwork } from '../../candidature/dossier/writing/access.page.ts';
-import { draftProgress } from '../../candidature/drafting/progress.queries.ts';
-import { draftStages, filedStages } from '../../candidature/drafting/stages.component.ts';
+import { deadlineText } from '../../candidature/drafting/frame.page.tsx';
+import { type DraftProgress, draftProgress } from '../../candidature/drafting/progress.queries.ts';
+import { filedStages, isSentElsewhere } from '../../candidature/drafting/stages.component.ts';
+import { firstLeft, readSteps } from '../../candidature/drafting/steps.component.ts';
+import { dossierLinks } from '../../candidature/drafting/tabs.component.tsx';
 import { AreaLink } from '../../core/area-link.component.tsx';
 import { awaitedWords } from '../../core/awaited-requests.messages.ts';
 import { dossierNavWords, dossierWords } from '../../core/dossier.messages.ts';
-import { DownloadCard } from '../../core/download-links.component.tsx';
-import { labelPermissions } from '../../core/permissions.ts';
 import { questionnaireWords } from '../../core/questionnaire.messages.ts';
 import { externalWords } from '../../elsewhere/external/messages.ts';
 import { askedLabelForm } from '../../elsewhere/external/office-call.page.tsx';
@@ -48,197 +45,151 @@ import { siteVisitsOf } from '../../examination/site-visits/queries.ts';
 import { eventsFor } from '../../model/candidature-steps.rules.ts';
 import { labelChoices } from '../../model/label-request.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
-import { ChampionsCard, checkPath, missingCard, SupportCards, teamCard } from './cards.component.tsx';
-import { OpeningPages } from './opening.component.tsx';
-import { readOpening } from './opening.queries.ts';
-import { TaskSection } from './task-list.component.tsx';
+import { checkPath, documentCards } from './documents.component.tsx';
+import { teamPageWords } from './messages.ts';
+import { StepCards } from './steps.component.tsx';
 
-/** GET /candidatures/:slug/dossier: how far the application is, what is next, how it will read, then every task. */
+/** GET /candidatures/:slug/dossier: where each step stands, what is next, and the documents. */
 export const showDossier: Screen = async (visit) => {
   const { ctx, lang } = visit;
-  const w = inLang(dossierWords, lang);
   const candidature = await ownDossier(visit);
-  const { slug, call, state, standing } = candidature;
+  const { slug, call, state, standing, title } = candidature;
+  // An outside writer sees nothing of the examination, nor any filed version.
   const isWriter = visit.viewer.acting?.role === 'territory_writer';
   // There is no draft yet: what there is to read and to do is on the page of the summary.
   if (!isWriter && (state === 'summary_received' || state === 'invited'))
     return redirect(visit, `/candidatures/${slug}/synthese`);
-  const draft = await readDraft(ctx, candidature.id);
-  if (isWriter) return showToWriter(visit, candidature, draft);
-  if (candidature.isExternal) return showExternalDossier(visit, candidature, draft);
   const isOpen = mayStillChange(state);
-  const isPast = standing === 'historical';
-  const mayWithdraw = eventsFor(visit.viewer.acting?.role, state).includes('withdrawn');
-  // In a draft, what is expected is what the page already says: finish it and submit it.
-  const file = isPast || state === 'draft' ? null : await fileNow(ctx, slug);
-  const requests = await awaitedRequests(visit, candidature);
-  const unanswered = requests.find((one) => one.state === 'asked');
-  const showsMissing = isOpen && (requests.length === 0 || missingFrom(call.content, draft).length > 0);
-  const shared = { visit, candidature, progress: await draftProgress(ctx, candidature) };
+  const frame = { title: title[lang], heading: { kicker: call.name[lang] } };
+  if (isWriter && !isOpen)
+    return page(visit, { ...frame, body: <Notice kind="info" text={dossierWords.closed[lang]} /> });
+  const progress = await draftProgress(ctx, candidature);
+  const steps = await readSteps(visit, candidature, progress);
+  const own: OwnParts = isWriter
+    ? {}
+    : await (candidature.isExternal ? externalParts : examinationParts)(visit, candidature, progress);
+  const deadline = await deadlineText(visit, candidature);
+  const next = firstLeft(steps) ?? { path: checkPath(candidature), label: dossierNavWords.sending[lang] };
+  const toRead = steps.map((step) => ({
+    ...step,
+    action: { ...step.action, label: teamPageWords.see[lang] },
+  }));
   return page(visit, {
-    title: w.dossier,
-    crumbs: publicCrumbs(lang, slug, candidature.title),
+    ...frame,
+    crumbs: dossierFrame(lang, candidature).crumbs.slice(0, 1),
     heading: {
-      kicker: call.name[lang],
-      text: w.dossierOf(candidature.title[lang]),
+      ...frame.heading,
+      lead: own.lead,
       state: (
         <>
-          <StateBadge visit={visit} candidature={candidature} />{' '}
-          <StandingBadge visit={visit} candidature={candidature} />
+          {own.badges} {deadline && <span class="dossier-deadline">{deadline}</span>}
         </>
       ),
-      lead: file && <NextStep lang={lang} file={file} />,
     },
-    stages: file ? await filedStages(visit, file) : await headerStages(visit, candidature),
+    stages: own.stages,
     actions: [
-      unanswered && {
-        path: requestPath(candidature, unanswered),
-        label: awaitedWords.answer[lang],
-        main: true,
-      },
-      ...(isOpen ? nextSteps(visit, candidature, draft) : []),
-      mayWithdraw && {
-        path: `/candidatures/${slug}/dossier/retrait`,
-        label: requestWords.withdraw[lang],
-        destroys: true,
-      },
+      own.urgent,
+      isOpen && { path: next.path, label: teamPageWords.resume[lang](next.label), main: true },
+      ...(state === 'draft' ? dossierLinks(visit, candidature).pages : []),
+      ...(own.actions ?? []),
     ],
+    notice: visit.url.searchParams.has('enregistre') && { kind: 'success', text: externalWords.saved[lang] },
     body: (
       <>
-        {isPast && <StandingNotice visit={visit} candidature={candidature} />}
-        <AwaitedRequests visit={visit} candidature={candidature} requests={requests} />
-        {await newerCall(visit, candidature)}
-        <TeamVisits visit={visit} slug={slug} visits={await siteVisitsOf(ctx, candidature.id)} />
-        {showsMissing && (await missingCard(visit, candidature, draft))}
-        {await openingPages(visit, candidature, draft)}
-        {!isPast && <SupportCards {...shared} />}
-        {isOpen ? (
-          await taskList(visit, candidature, draft)
-        ) : (
-          <Closed visit={visit} candidature={candidature} />
+        {own.above}
+        {standing !== 'historical' && (
+          <>
+            <StepCards visit={visit} steps={isOpen ? steps : toRead} progress={progress} />
+            {await documentCards(visit, candidature, progress.plan)}
+          </>
         )}
-      </>
-    ),
-    side: isOpen && (
-      <>
-        <ChampionsCard {...shared} />
-        <DownloadCard visit={visit} folder={`/candidatures/${slug}`}>
-          {await importLinks(visit, candidature)}
-        </DownloadCard>
-        {await teamCard(visit, candidature)}
+        {own.below}
+        {!isOpen && <Closed visit={visit} candidature={candidature} />}
       </>
     ),
   });
 };
 
-/** A draft's, without their links, since the tabs are just below. */
-async function headerStages(visit: Visit, candidature: Candidature): Promise<Stage[]> {
-  const stages = candidature.state === 'draft' ? await draftStages(visit, candidature) : [];
-  return stages.map(({ href: _, ...stage }) => stage);
+/** What the page has for one kind of call. */
+interface OwnParts {
+  readonly badges?: VNode;
+  readonly lead?: ComponentChildren;
+  readonly stages?: Stage[];
+  /** It comes before the steps. */
+  readonly urgent?: PageAction;
+  readonly actions?: PageAction[];
+  readonly above?: VNode;
+  readonly below?: ComponentChildren;
 }
 
-async function openingPages(
-  visit: Visit,
-  candidature: Candidature,
-  draft: SavedDraft,
-): Promise<VNode | null> {
-  const opening = await readOpening(visit.ctx, candidature, draft);
-  return opening && <OpeningPages visit={visit} candidature={candidature} opening={opening} />;
-}
-
-async function taskList(visit: Visit, candidature: Candidature, draft: SavedDraft): Promise<VNode[]> {
-  const { slug, call } = candidature;
-  const work = await visibleTeamwork(visit, candidature);
-  return tasksOf(call.content, draft)
-    .filter((group) => group.tasks.length > 0)
-    .map((group) => (
-      <TaskSection key={group.tasks[0]?.key} {...{ visit, slug, group, work }} waivers={draft.waivers} />
-    ));
-}
-
-/** The draft alone: an outside writer sees nothing of the examination, nor any filed version. */
-async function showToWriter(visit: Visit, candidature: Candidature, draft: SavedDraft): Promise<Response> {
-  const { lang } = visit;
-  const w = inLang(dossierWords, lang);
-  const { slug, call, title, state } = candidature;
-  const frame = { title: w.dossierOf(title[lang]), heading: { kicker: call.name[lang] } };
-  if (!mayStillChange(state)) return page(visit, { ...frame, body: <Notice kind="info" text={w.closed} /> });
-  return page(visit, {
-    ...frame,
-    actions: nextSteps(visit, candidature, draft),
-    body: (
+async function examinationParts(visit: Visit, candidature: Candidature): Promise<OwnParts> {
+  const { ctx, lang, viewer } = visit;
+  const { id, slug, state } = candidature;
+  const isPast = candidature.standing === 'historical';
+  const file = isPast || state === 'draft' ? null : await fileNow(ctx, slug);
+  const requests = await awaitedRequests(visit, candidature);
+  const unanswered = requests.find((one) => one.state === 'asked');
+  const imports = mayStillChange(state) && (await importLinks(visit, candidature));
+  return {
+    badges: (
       <>
-        {await missingCard(visit, candidature, draft)}
-        {await openingPages(visit, candidature, draft)}
-        {await taskList(visit, candidature, draft)}
+        <StateBadge visit={visit} candidature={candidature} />{' '}
+        <StandingBadge visit={visit} candidature={candidature} />
       </>
     ),
-    side: <DownloadCard visit={visit} folder={`/candidatures/${slug}`} />,
-  });
+    lead: file && <NextStep lang={lang} file={file} />,
+    stages: file ? await filedStages(visit, file) : [],
+    urgent: unanswered && {
+      path: requestPath(candidature, unanswered),
+      label: awaitedWords.answer[lang],
+      main: true,
+    },
+    actions: [
+      { path: `/candidatures/${slug}`, label: teamPageWords.record[lang] },
+      eventsFor(viewer.acting?.role, state).includes('withdrawn') && {
+        path: `/candidatures/${slug}/dossier/retrait`,
+        label: requestWords.withdraw[lang],
+        destroys: true,
+      },
+    ],
+    above: (
+      <>
+        {isPast && <StandingNotice visit={visit} candidature={candidature} />}
+        <AwaitedRequests visit={visit} candidature={candidature} requests={requests} />
+        {await newerCall(visit, candidature)}
+        <TeamVisits visit={visit} slug={slug} visits={await siteVisitsOf(ctx, id)} />
+      </>
+    ),
+    below: imports && <div class="teamwork-line no-print">{imports}</div>,
+  };
 }
 
-async function showExternalDossier(
+/** Such a dossier stays a draft here once it is sent. */
+async function externalParts(
   visit: Visit,
   candidature: Candidature,
-  draft: SavedDraft,
-): Promise<Response> {
+  { hasText }: DraftProgress,
+): Promise<OwnParts> {
   const { ctx, lang } = visit;
-  const w = inLang(externalWords, lang);
-  const { slug, call } = candidature;
-  const { crumbs } = dossierFrame(lang, candidature);
-  const shared = { visit, candidature, progress: await draftProgress(ctx, candidature) };
-  return page(visit, {
-    title: candidature.title[lang],
-    crumbs: crumbs.slice(0, -1),
-    heading: {
-      kicker: call.name[lang],
-      state: <ExternalBadge visit={visit} record={await externalCall(ctx, candidature.id)} />,
-      lead: w.private,
-    },
-    stages: await headerStages(visit, candidature),
+  const { id, slug, call } = candidature;
+  const record = await externalCall(ctx, id);
+  const outcome = { path: `/candidatures/${slug}/externe`, label: dossierNavWords.outcome[lang] };
+  return {
+    badges: <ExternalBadge visit={visit} record={record} />,
+    lead: externalWords.private[lang],
+    urgent: isSentElsewhere(record) && { ...outcome, main: true },
     actions: [
-      ...nextSteps(visit, candidature, draft),
-      draft.answers.every(({ text }) => text.trim() === '') && {
-        path: uploadPath(candidature),
-        label: dossierNavWords.word[lang],
-        icon: 'document',
-      },
-      { path: `/candidatures/${slug}/externe/appel`, label: w.editCall },
+      !hasText && { path: uploadPath(candidature), label: dossierNavWords.word[lang] },
+      { path: `${outcome.path}/appel`, label: externalWords.editCall[lang] },
     ],
-    notice: visit.url.searchParams.has('enregistre') && { kind: 'success', text: w.saved },
-    body: (
+    below: (
       <>
-        {await missingCard(visit, candidature, draft)}
         {await officeSteps(visit, candidature)}
         {labelChoices(call.content).length > 0 && <askedLabelForm.Form visit={visit} thing={candidature} />}
-        {await openingPages(visit, candidature, draft)}
-        <SupportCards {...shared} />
-        {await taskList(visit, candidature, draft)}
         {await noLongerAsked(visit, candidature)}
       </>
     ),
-    side: (
-      <>
-        <ChampionsCard {...shared} />
-        <DownloadCard visit={visit} folder={`/candidatures/${slug}`} />
-      </>
-    ),
-  });
-}
-
-/** The main one is the first missing item, and then the check before filing. */
-function nextSteps({ lang, viewer }: Visit, candidature: Candidature, draft: SavedDraft): PageAction[] {
-  const { slug, call, isExternal } = candidature;
-  const w = inLang(dossierWords, lang);
-  const [first] = missingFrom(call.content, draft);
-  return [
-    first && { path: `/candidatures/${slug}${writingPath(first)}`, label: w.resume, main: true },
-    { path: checkPath(candidature), label: w.check, main: true },
-    may(viewer, labelPermissions, 'candidature.file') && {
-      path: `/candidatures/${slug}/${isExternal ? 'externe' : 'depot'}`,
-      label: dossierNavWords.file[lang],
-    },
-  ];
+  };
 }
 
 function Closed({ visit, candidature }: { visit: Visit; candidature: Candidature }) {

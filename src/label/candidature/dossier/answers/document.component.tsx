@@ -95,7 +95,7 @@ export async function dossierDocument(
       )}
     </div>
   );
-  return { body, side: <Outline visit={visit} slug={candidature.slug} groups={groups} current={openKey} /> };
+  return { body, side: <Outline visit={visit} groups={groups} current={openKey} /> };
 }
 
 interface PartProps extends Shared {

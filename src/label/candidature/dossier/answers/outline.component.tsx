@@ -8,19 +8,17 @@ import { questionAnchor } from './rules.ts';
 
 interface Props {
   readonly visit: Visit;
-  readonly slug: string;
   readonly groups: readonly TaskGroup[];
   readonly current: string;
 }
 
 /** The call's questions by criterion, each with its state. They lead to their place in the document. */
-export function Outline({ visit: { lang, href }, slug, groups, current }: Props): VNode {
+export function Outline({ visit: { lang }, groups, current }: Props): VNode {
   const w = inLang(dossierWords, lang);
   return (
     <nav class="panel dossier-outline no-print" aria-labelledby="outline">
       <div class="panel-head">
         <h2 id="outline">{w.outline}</h2>
-        <a href={href(`/candidatures/${slug}/dossier`)}>{dossierNavWords.tasks[lang]}</a>
       </div>
       {groups.map(({ criterion, name, tasks }) => {
         const questions = tasks.filter(({ kind }) => kind === 'question');

@@ -51,7 +51,6 @@ export const questionnaireForm: ActScreens = fieldScreens({
   page: ({ lang, url }, { candidature, version, filling }) => {
     const toDo = url.searchParams.has('fait') ? stillToDo(filling) : null;
     return {
-      // It is none of the dossier's tabs, which would fill a phone's first screen.
       crumbs: dossierFrame(lang, candidature).crumbs,
       title: fillingWords.questionnaire[lang],
       lead: questionnaireWords.lead[lang],

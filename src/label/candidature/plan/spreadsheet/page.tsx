@@ -152,10 +152,7 @@ function drawPreview(visit: Visit, previewed: Previewed, hasChanged = false): Re
   const { lang } = visit;
   const { candidature, carried } = previewed;
   const w = inLang(previewWords, lang);
-  const { site } = visit;
-  // The budget needs the page's whole width.
-  const wide = site.record ? { ...visit, site: { ...site, record: { ...site.record, side: null } } } : visit;
-  return page(wide, {
+  return page(visit, {
     title: w.title,
     heading: { kicker: carried.fileName },
     crumbs: [
