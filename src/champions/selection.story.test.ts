@@ -12,6 +12,7 @@ import {
 } from '../../test/harness/champions-steps.ts';
 import { confirmClaimant, openLink } from '../../test/harness/claim-steps.ts';
 import { addFact, importFacts } from '../../test/harness/fact-steps.ts';
+import { figureGrid, presentedFigure, presentFigure } from '../../test/harness/figure-steps.ts';
 import { confirmImport, judgeList } from '../../test/harness/import-steps.ts';
 import { sqlOn } from '../../test/harness/other-file.ts';
 import { createSurvey } from '../../test/harness/survey-steps.ts';
@@ -470,13 +471,11 @@ story(
       assert.ok(figure.text.includes(text), text);
     assert.ok(figure.root.querySelector(`main a[href="/champions/cohortes/${cohort?.slug}"]`));
 
-    const draft = await lead.get(`${await openDraft(lead, 'Essai', '38185')}/dossier/chiffres`);
-    const link = draft.root.querySelectorAll('main a[href*="/chiffres/"]').at(-1)?.getAttribute('href') ?? '';
-    const others = (await lead.get(link)).root.querySelector('main a[href*="autres"]')?.getAttribute('href');
-    const choice = await lead.get(others ?? '');
-    assert.ok(choice.root.querySelector(`input[value="${cohort?.figureId}"]`));
-    await saveForm(lead, others ?? '', { figure: cohort?.figureId ?? '' });
-    assert.equal((await lead.get(link)).form('Enregistrer').fields['figure'], cohort?.figureId);
+    const draft = await openDraft(lead, 'Essai', '38185');
+    const rows = (await figureGrid(lead, draft)).root.querySelectorAll('.figure-row');
+    const key = rows.at(-1)?.id.replace('chiffre-', '') ?? '';
+    const saved = await presentFigure(lead, draft, key, cohort?.figureId ?? '');
+    assert.equal(presentedFigure(saved, key), cohort?.figureId);
   },
 );
 

@@ -64,10 +64,11 @@ test('with scripts off, everything missing is left blank with a reason, then fil
       await lead.locator('.answer-editor summary').click();
       await lead.getByLabel('Raison de l’absence de réponse').fill('Pas encore connu');
       await lead.getByRole('button', { name: 'Laisser vide' }).click();
-    } else if (address.includes('/chiffres/')) {
-      await lead.getByLabel('Aucun').check();
-      await lead.getByLabel('Raison de l’absence de réponse').fill('Introuvable');
-      await lead.getByRole('button', { name: 'Enregistrer' }).click();
+    } else if (address.includes('/chiffres#')) {
+      const row = lead.locator(address.slice(address.indexOf('#')));
+      await row.getByRole('combobox').selectOption('none');
+      await row.getByLabel('Raison de l’absence de réponse').fill('Introuvable');
+      await lead.getByRole('button', { name: 'Enregistrer les chiffres' }).click();
     } else {
       const slot = address.slice(address.indexOf('#') + 1);
       const reason = lead.locator(`#${slot} textarea, #${slot} input[name^=reason]`).first();

@@ -43,29 +43,40 @@ async function leaveBlank({ page, heading, reads }: Walker, keys: Keyboard, name
     await slot.getByText('Raison : À venir').waitFor();
     return;
   }
-  await heading(name);
   if (page.url().includes('/questions/')) {
+    await heading(name);
     await unfoldOptions(page, keys);
     await keys.types('Raison de l’absence de réponse', 'Pas encore travaillé');
     await keys.enters('button', 'Laisser vide');
     await reads('Enregistré le');
     return;
   }
-  const radios = page.getByRole('radio');
-  await keys.tabTo(radios.and(page.locator(':checked')).or(radios).first());
-  // From the first choice, the arrow up leads round to the last: « aucun ».
-  await page.keyboard.press((await radios.count()) > 1 ? 'ArrowUp' : 'Space');
-  assert.ok(await radios.last().isChecked());
-  await keys.types('Raison de l’absence de réponse', 'Aucune source ne le compte');
-  await keys.enters('button', 'Enregistrer');
-  await heading(/^Dossier : /);
+  await heading('Chiffres du dossier');
+  const row = page.locator('.figure-row', { has: page.locator('legend', { hasText: name }) }).first();
+  await keys.picks('Chiffre présenté', 'none', row);
+  await keys.types('Raison de l’absence de réponse', 'Aucune source ne le compte', row);
+  await saveFigures(page, keys);
+}
+
+async function saveFigures(page: Walker['page'], keys: Keyboard): Promise<void> {
+  await keys.enters('button', 'Enregistrer les chiffres');
+  await page.locator('.notice[data-kind=success]').waitFor();
+}
+
+async function openCheck({ heading }: Walker, keys: Keyboard): Promise<void> {
+  await keys.enters('link', 'Vue d’ensemble');
+  await heading('Digital Grenoble (essai)');
+  await keys.enters('link', 'Vérifier et déposer');
+  await heading('Vérification du dossier');
 }
 
 test('a candidature is answered, left blank with reasons, checked and filed by keyboard alone', async () => {
   const { walker, keys } = await comesIn('Entrer comme Responsable 1 (fictif)');
   const { page } = walker;
   await keys.enters('link', /^Compléter le dossier de candidature/);
-  await walker.heading(/^Dossier : /);
+  await walker.heading('Digital Grenoble (essai)');
+  await keys.enters('link', 'Vérifier et déposer');
+  await walker.heading('Vérification du dossier');
   await keys.enters('link', 'Comment les entrepreneurs conduisent-ils la démarche ?');
   await walker.heading('Comment les entrepreneurs conduisent-ils la démarche ?');
   await keys.types('Votre réponse', 'Les entrepreneurs président.');
@@ -75,27 +86,24 @@ test('a candidature is answered, left blank with reasons, checked and filed by k
   await keys.tabTo(page.getByLabel('Votre réponse'), 'backwards');
   await keys.enters('button', 'Enregistrer et continuer');
   await page.locator('#question-gouvernance:focus').waitFor();
-  await keys.enters('link', 'Liste des tâches');
-  await walker.heading(/^Dossier : /);
+  await openCheck(walker, keys);
   await keys.enters('link', 'Nombre d’emplois');
   await walker.heading('Chiffres du dossier');
-  await keys.enters('link', 'Nombre d’emplois');
-  await walker.heading('Nombre d’emplois');
-  await keys.ticks('radio', 'environ 30 000 emplois');
-  await keys.enters('button', 'Enregistrer');
-  await walker.reads('Il manque 12 éléments.');
+  const jobs = page.locator('#chiffre-emplois');
+  const option = jobs.locator('option', { hasText: /^environ\s30\s000\semplois/ }).first();
+  await keys.picks('Chiffre présenté', (await option.getAttribute('value')) ?? '', jobs);
+  await saveFigures(page, keys);
 
   const missing = page.locator('section[aria-labelledby^=missing] a');
   for (let left = 12; left > 0; left -= 1) {
-    await keys.enters('link', 'Vérifier et déposer');
-    await walker.heading('Vérification du dossier');
+    await openCheck(walker, keys);
     await walker.reads(left === 1 ? 'Il manque 1 élément.' : `Il manque ${left} éléments.`);
     const name = ((await missing.first().textContent()) ?? '').trim();
     await keys.tabTo(missing.first());
     await page.keyboard.press('Enter');
     await leaveBlank(walker, keys, name);
   }
-  await keys.enters('link', 'Vérifier et déposer');
+  await openCheck(walker, keys);
   await keys.enters('link', 'Passer au dépôt');
   await walker.heading('Déposer le dossier');
   await keys.ticks('checkbox', /^J’atteste/);

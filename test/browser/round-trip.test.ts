@@ -221,6 +221,6 @@ test('a team imports its list, works in the table and in LibreOffice, and quotes
   await lead.submit('Enregistrer', { [settingsWords.places.fr]: '34' });
   await prepareCandidature({ user: userOf });
   await anna.follow('Mon espace', 'Compléter le dossier de candidature');
-  await anna.follow('Emplois de l’écosystème', 'Emplois de l’écosystème');
+  await anna.follow('4 Réponses', 'Chiffres du dossier');
   anna.sees(`au moins ${jobs}`);
 });

@@ -136,6 +136,7 @@ async function sendPdfs(team: Walker, phone: Walker): Promise<void> {
 }
 
 async function announce(team: Walker): Promise<void> {
+  await team.follows(dossierNavWords.documents);
   await team.follows(dossierNavWords.publicPage);
   await team.fills({ ...announcement, alt: 'Dessin d’une ville' });
   await team.page.locator('input[type=file]').setInputFiles('example/dossier-cover.jpg');
@@ -195,7 +196,7 @@ async function winVote(team: Walker): Promise<void> {
 }
 
 async function file(team: Walker, dossier: string): Promise<void> {
-  await team.follows(dossierNavWords.sending);
+  await team.follows(dossierNavWords.documents);
   await team.follows(dossierNavWords.outcome, team.page.locator('.dossier-pages'));
   await team.heading(dossierNavWords.outcome);
   await team.follows(externalWords.recordFiling);

@@ -16,8 +16,9 @@ const act = 'Délibération de l’assemblée qui porte la candidature';
 export async function twoWriteOneFile(street: Street): Promise<void> {
   const editor = await street.as('Contributeur 1 (fictif)');
   await editor.follows(/^Compléter le dossier de candidature/);
-  await editor.heading('Dossier : Digital Grenoble (essai)');
+  await editor.heading('Digital Grenoble (essai)');
   await editor.reads('Il manque 14 éléments.');
+  await editor.follows('Vérifier et déposer');
   await editor.follows(asked);
   await editor.heading(asked);
   const lead = await street.as('Responsable 1 (fictif)');
@@ -45,13 +46,13 @@ export async function twoWriteOneFile(street: Street): Promise<void> {
 export async function figureIsChosen(street: Street): Promise<void> {
   const editor = await street.as('Contributeur 1 (fictif)');
   await editor.follows(/^Compléter le dossier de candidature/);
+  await editor.follows('Vérifier et déposer');
   await editor.follows('Nombre d’emplois');
   await editor.heading('Chiffres du dossier');
-  await editor.follows('Nombre d’emplois');
-  await editor.heading('Nombre d’emplois');
-  await editor.ticks('environ 30 000 emplois');
-  await editor.presses('Enregistrer');
-  await editor.heading(/^Dossier : /);
+  const option = editor.page.locator('#chiffre-emplois option', { hasText: /^environ\s30\s000\semplois/ });
+  await editor.fills({ 'figure-emplois': (await option.first().getAttribute('value')) ?? '' });
+  await editor.sends('Enregistrer les chiffres');
+  await editor.opens(`${file}/dossier/verification`);
   await editor.follows('Où peut-on expérimenter sur le territoire ?');
   await editor.unfolds('Marquer comme prête, ou laisser vide');
   await editor.presses('Laisser vide');
@@ -59,7 +60,7 @@ export async function figureIsChosen(street: Street): Promise<void> {
   await editor.writes('Raison de l’absence de réponse', 'Les terrains d’essai ne sont pas encore choisis.');
   await editor.presses('Laisser vide');
   await editor.reads('Enregistré le');
-  await editor.follows('Liste des tâches');
+  await editor.opens(`${file}/dossier/verification`);
   await editor.reads('Raison : Les terrains d’essai ne sont pas encore choisis.', 'Il manque 11 éléments.');
 }
 
@@ -167,8 +168,8 @@ async function leaveTheRestBlank(lead: Walker): Promise<number> {
     const address = (await missing.first().getAttribute('href')) ?? '';
     const name = (await missing.first().textContent()) ?? '';
     await missing.first().click();
-    await lead.heading(name.trim());
     if (address.includes('/questions/')) {
+      await lead.heading(name.trim());
       await lead.unfolds('Marquer comme prête, ou laisser vide');
       await lead.writes('Raison de l’absence de réponse', 'Pas encore travaillé');
       await lead.presses('Laisser vide');
@@ -176,10 +177,10 @@ async function leaveTheRestBlank(lead: Walker): Promise<number> {
         document.querySelector('.saved')?.textContent?.includes('Enregistré le'),
       );
     } else {
-      await lead.ticks('Aucun chiffre (indiquez pourquoi)');
-      await lead.writes('Raison de l’absence de réponse', 'Aucune source ne le compte');
-      await lead.presses('Enregistrer');
-      await lead.heading(/^Dossier : /);
+      const key = address.split('#chiffre-')[1];
+      await lead.heading('Chiffres du dossier');
+      await lead.fills({ [`figure-${key}`]: 'none', [`reason-${key}`]: 'Aucune source ne le compte' });
+      await lead.sends('Enregistrer les chiffres');
     }
     await lead.opens(check);
   }

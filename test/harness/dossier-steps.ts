@@ -72,7 +72,7 @@ export async function enterFigure(
   key: string,
   answers: Answers,
 ): Promise<void> {
-  const page = await team.get(`${dossier}/dossier/chiffres/${key}?saisie=nouveau`);
+  const page = await team.get(`${dossier}/dossier/chiffres/${key}`);
   const form = page.form(privateFigureWords.saveFigure);
   (await team.send(form, { sourceTitleFr: 'Enquête annuelle', ...answers })).withStatus(200);
 }

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { explainFigure } from './figure-steps.ts';
 import type { SeenPage, Visitor } from './visitor.ts';
 import type { World } from './world.ts';
 
@@ -23,19 +24,16 @@ export async function fileAgain(lead: Visitor): Promise<SeenPage> {
 }
 
 async function explain(lead: Visitor, link: string): Promise<void> {
+  if (link.includes('/chiffres#')) return explainFigure(lead, link);
   if (link.includes('#')) {
     const slot = link.slice(link.indexOf('#') + 1);
     const fields = { slot, [`reason-${slot}`]: 'À venir', once: `explained-${slot}` };
     await lead.post(`${rehearsalFile}/dossier/pieces/absences`, fields);
     return;
   }
-  const page = await lead.get(link);
-  if (link.includes('/questions/'))
-    await lead.submit(page, 'Laisser vide', { 'Raison de l’absence de réponse': 'Pas encore connu' });
-  else {
-    const { fields, action } = page.form('Enregistrer');
-    await lead.post(action, { ...fields, figure: 'none', reason: 'Introuvable' });
-  }
+  await lead.submit(await lead.get(link), 'Laisser vide', {
+    'Raison de l’absence de réponse': 'Pas encore connu',
+  });
 }
 
 /** The office accepts the file as complete and names its contact: the examination begins. */

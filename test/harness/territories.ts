@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { explainFigure } from './figure-steps.ts';
 import { sqlOn } from './other-file.ts';
 import type { Visitor } from './visitor.ts';
 import type { World } from './world.ts';
@@ -55,10 +56,8 @@ export async function fileEverything(lead: Visitor, file: string): Promise<strin
     const page = await lead.get(link.replace(/#.*/, ''));
     if (link.includes('/questions/'))
       await lead.submit(page, 'Laisser vide', { 'Raison de l’absence de réponse': 'Pas encore connu' });
-    else if (link.includes('/chiffres/')) {
-      const { fields, action } = page.form('Enregistrer');
-      await lead.post(action, { ...fields, figure: 'none', reason: 'Introuvable' });
-    } else {
+    else if (link.includes('/chiffres#')) await explainFigure(lead, link);
+    else {
       const slot = link.slice(link.indexOf('#') + 1);
       const reason = { slot, [`reason-${slot}`]: 'À venir', once: `${file}-${slot}`.replaceAll('/', '-') };
       await lead.post(`${file}/dossier/pieces/absences`, reason);

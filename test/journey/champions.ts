@@ -94,8 +94,10 @@ export async function askForChampions(bruno: User): Promise<void> {
 /** Anna cites the cohort's count in her draft. */
 export async function citeCohort(journey: Cast): Promise<void> {
   const anna = await journey.user('Anna');
-  await anna.follow('Mon espace', 'Compléter le dossier de candidature', 'Champions', 'Champions');
-  await anna.submit('Enregistrer', { 'Chiffre présenté': '2 entreprises' });
+  await anna.follow('Mon espace', 'Compléter le dossier de candidature', '4 Réponses', 'Chiffres du dossier');
+  await anna.submit('Enregistrer les chiffres', {
+    'Champions > Chiffre présenté': /Champions.* 2 entreprises|^2 entreprises · (?!Autre chiffre)/,
+  });
 }
 
 /** Bruno announces a mission and picks a company of the cohort for it. */

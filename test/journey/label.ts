@@ -28,19 +28,19 @@ export async function prepareCandidature(
     ['Quels sont les atouts', 'Des laboratoires proches des jeunes entreprises.'],
     ['Que ferez-vous', 'Ouvrir un atelier partagé par département.'],
   ] as const) {
-    await anna.follow('Liste des tâches', question);
+    await anna.follow('Vue d’ensemble', question);
     await anna.submit('Enregistrer', { 'Votre réponse': answer, 'Cette réponse est prête': true });
   }
-  await anna.follow('Liste des tâches', 'Acteurs recensés', 'Acteurs recensés');
-  await anna.submit('Utiliser ce chiffre');
-  await anna.submit('Enregistrer');
-  await anna.follow('Emplois de l’écosystème', 'Emplois de l’écosystème', 'Saisir un chiffre');
+  await anna.follow('Chiffres du dossier');
+  await anna.submit('Enregistrer les chiffres', {
+    'Acteurs recensés > Chiffre présenté': /Compté dans l’annuaire/,
+  });
+  await anna.follow('Saisir avec une autre source, Emplois de l’écosystème');
   await anna.submit('Enregistrer le chiffre', {
     Valeur: '1250',
     'Date du chiffre': '2025',
     'Titre du document': 'Enquête auprès des adhérents',
   });
-  await anna.submit('Enregistrer');
 }
 
 export async function fileCandidature(journey: Cast): Promise<void> {

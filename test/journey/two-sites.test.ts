@@ -1,4 +1,5 @@
 // A programme office and a territory, each in its own process, from the call to the renewal. Nobody types a fact on both sites.
+
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { capitalised } from '#council/core/wording.rules.ts';
@@ -6,7 +7,6 @@ import { reportedWords } from '#evidence/commitments/reports.messages.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { callWords } from '#label/call/calls/messages.ts';
 import { externalCallsPath } from '#label/candidature/candidatures/navigation.component.tsx';
-import { registerCountWords } from '#label/candidature/dossier/figures/messages.ts';
 import { updateWords } from '#label/candidature/dossier/figures/update.messages.ts';
 import { filingWords } from '#label/candidature/filing/messages.ts';
 import { oldFigureWords } from '#label/candidature/filing/old-figures.messages.ts';
@@ -17,6 +17,7 @@ import { importWords } from '#label/elsewhere/import/messages.ts';
 import { actNames } from '#label/held/audits/renewal.messages.ts';
 import { engagementWords, standingNames } from '#label/held/follow-up/messages.ts';
 import { enterFigure, pledgeLetter, signPledge, uploadZip, writeAnswer } from '../harness/dossier-steps.ts';
+import { takeCount } from '../harness/figure-steps.ts';
 import { publishLabelCall } from '../harness/label-call-steps.ts';
 import { until } from '../harness/local-servers.ts';
 import { confirmAddress, followOfficeAt, noteOutcome, shareProgress } from '../harness/own-site-steps.ts';
@@ -123,7 +124,7 @@ async function writeDossier(): Promise<string> {
   const dossier = started.path.replace(/\/dossier$/, '');
   await writeAnswer(team, dossier, 'atouts', 'Des laboratoires proches des entreprises.');
   await writeAnswer(team, dossier, 'projet', 'Un lieu par département.');
-  await team.send((await team.get(`${dossier}/dossier/chiffres/acteurs`)).form(registerCountWords.accept));
+  await takeCount(team, dossier, 'acteurs');
   await enterFigure(team, dossier, 'emplois', { value: '1250', asOf: '2026' });
   await fill(team, `${dossier}/dossier/gouvernance`, {
     'college-0': 'Fondateurs',

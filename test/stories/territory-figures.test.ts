@@ -1,7 +1,9 @@
 // Every page and file that gives a territory's companies, jobs or funds gives the number of a separate model.
+
 import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
 import * as fc from 'fast-check';
+import { registerCountWords } from '#label/candidature/dossier/figures/messages.ts';
 import { saveForm } from '../harness/actor-steps.ts';
 import {
   anyChoice,
@@ -15,6 +17,7 @@ import {
   someOrganisations,
 } from '../harness/counting-model.ts';
 import { enterOrganisations, setMerged } from '../harness/counting-steps.ts';
+import { figureGrid, figureOptions } from '../harness/figure-steps.ts';
 import { sampleLives } from '../harness/random-life.ts';
 import { draftReport } from '../harness/report-steps.ts';
 import { rowsOf, save } from '../harness/table-steps.ts';
@@ -36,8 +39,8 @@ async function openTerritory(world, organisations) {
 }
 
 async function inDossier({ lead, file }, key) {
-  const page = await lead.get(`${file}/dossier/chiffres/${key}`);
-  return numberIn(page.root.querySelector('[aria-labelledby=counted] strong')?.text);
+  const options = figureOptions(await figureGrid(lead, file), key);
+  return numberIn(options.find(({ text }) => text.endsWith(registerCountWords.title.fr))?.text);
 }
 
 async function onHomePage({ visitor }, code) {

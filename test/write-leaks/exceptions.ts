@@ -122,6 +122,5 @@ export const conflictTests: Readonly<Record<string, string>> = {
 /** By route and name, the hidden fields without which a post publishes or mails less, with what it then does. */
 export const hiddenAnswers: Readonly<Record<string, string>> = {
   '/acteurs/imports/:id/application difference': 'imports nothing, and makes the preview again',
-  '/candidatures/:slug/dossier/chiffres/:key/registre present': 'keeps the count out of the dossier',
   '/territoire/suivre-une-recherche/:token act': 'stops the mail, as the link in each message does',
 };

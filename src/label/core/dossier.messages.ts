@@ -1,10 +1,5 @@
 /** What the team reads in its own file: tasks, questions, figures, conflicts, completeness. */
 export const dossierWords = {
-  dossier: { fr: 'Le dossier', en: 'Application' },
-  lead: {
-    fr: 'Vous pouvez remplir le dossier à plusieurs. Les réponses sont enregistrées automatiquement. Si vous laissez un élément vide, indiquez pourquoi.',
-    en: 'Several people can work on the application. Answers are saved automatically. If you leave an item blank, explain why.',
-  },
   progressText: {
     fr: (done: number, blank: number, all: number) => {
       const left =
@@ -20,8 +15,6 @@ export const dossierWords = {
     fr: (key: string, name: string) => `${key}. ${name}`,
     en: (key: string, name: string) => `${key}. ${name}`,
   },
-  pieces: { fr: 'Pièces', en: 'Documents' },
-  team: { fr: 'L’équipe', en: 'Team' },
   resume: { fr: 'Continuer le dossier', en: 'Continue the application' },
   outline: { fr: 'Plan du dossier', en: 'Outline' },
   missingCount: {
@@ -38,7 +31,6 @@ export const dossierWords = {
           ? '1 item is missing.'
           : `${count} items are missing.`,
   },
-  check: { fr: 'Vérifier le dossier', en: 'Check the application' },
   file: { fr: 'Déposer', en: 'Submit' },
   download: { fr: 'Télécharger le dossier', en: 'Download the application' },
   pdfButton: { fr: 'Dossier (PDF)', en: 'Application (PDF)' },
@@ -59,7 +51,6 @@ export const dossierWords = {
     en: 'This application was handled outside Totem. See its public page for the available information.',
   },
   seeOthers: { fr: 'Voir les candidatures', en: 'See the applications' },
-  waivedTask: { fr: 'Non exigé', en: 'Not required' },
   whyAsked: { fr: 'Pourquoi cette question est posée', en: 'Why we ask this' },
   answer: { fr: 'Votre réponse', en: 'Your answer' },
   ready: { fr: 'Cette réponse est prête', en: 'This answer is ready' },
@@ -80,7 +71,6 @@ export const dossierWords = {
     en: (when: string, who: string) => `Saved on ${when} by ${who}`,
   },
   colleague: { fr: 'un membre de l’équipe', en: 'a team member' },
-  backToTasks: { fr: 'Revenir à la liste', en: 'Back to the list' },
   conflict: { fr: 'Deux versions de cette réponse', en: 'Two versions of this answer' },
   conflictLead: {
     fr: (who: string, when: string) =>
@@ -102,40 +92,21 @@ export const dossierWords = {
     fr: (reason: string) => `Laissée vide : ${reason}`,
     en: (reason: string) => `Left blank: ${reason}`,
   },
-  figureTitle: { fr: 'Chiffre', en: 'Figure' },
-  figureKnown: {
-    fr: (count: number) => (count === 0 ? 'Laisser vide' : 'Choisir un chiffre connu, ou laisser vide'),
-    en: (count: number) => (count === 0 ? 'Leave blank' : 'Choose a known figure, or leave blank'),
-  },
-  figureSources: { fr: 'Sources des chiffres', en: 'Sources of the figures' },
   figureChoose: { fr: 'Chiffre présenté', en: 'Figure to submit' },
   figureNone: { fr: 'Aucun chiffre (indiquez pourquoi)', en: 'No figure (explain why)' },
   figurePresent: {
     fr: 'Présenter ce chiffre dans le dossier, à la place du chiffre actuel',
     en: 'Present this figure in the application instead of the current one',
   },
-  figureInDossier: {
-    fr: 'Dans le dossier :',
-    en: 'In the application:',
-  },
-  figureUnchosen: {
-    fr: 'Le dossier ne présente encore aucun chiffre pour cet indicateur.',
-    en: 'The application has no figure for this indicator yet.',
-  },
   figureNew: { fr: 'Saisir un chiffre', en: 'Enter a figure' },
   figureIsPrivate: {
     fr: 'Ce chiffre et sa source restent dans votre dossier : ils ne s’affichent pas avec les chiffres publics du territoire.',
     en: 'This figure and its source stay in your application. They do not appear with the territory’s public figures.',
   },
-  figureOthers: {
-    fr: 'Choisir parmi les autres chiffres du territoire',
-    en: 'Choose from the territory’s other figures',
-  },
   figureReplaced: {
     fr: 'Le chiffre choisi a été corrigé depuis : choisissez à nouveau.',
     en: 'The figure you chose has been corrected. Choose again.',
   },
-  figureTheirs: { fr: 'Choix enregistré :', en: 'Saved choice:' },
   perimeter: { fr: 'Périmètre', en: 'Scope' },
   date: { fr: 'Date', en: 'Date' },
   dateUnknown: { fr: 'Date non connue', en: 'Date not known' },
@@ -164,10 +135,6 @@ export const dossierWords = {
     fr: 'Indiquez pourquoi vous laissez cet élément vide.',
     en: 'Explain why you are leaving this blank.',
   },
-  FIGURE_REQUIRED: {
-    fr: 'Choisissez un chiffre, ou choisissez « Aucun chiffre » et indiquez pourquoi.',
-    en: 'Choose a figure, or choose “No figure” and explain why.',
-  },
   FIGURE_NOT_OFFERED: {
     fr: 'Ce chiffre n’est pas disponible pour cet indicateur.',
     en: 'This figure is not available for this indicator.',
@@ -175,10 +142,6 @@ export const dossierWords = {
   COUNT_CHANGED: {
     fr: 'L’annuaire a changé entre-temps. Voici le nombre à jour.',
     en: 'The directory has changed since you opened this page. The updated figure is now shown.',
-  },
-  FIGURE_STALE: {
-    fr: 'Un collègue a changé ce choix entre-temps. Votre choix est coché : enregistrez pour le garder.',
-    en: 'A colleague changed this choice in the meantime. Your choice is selected: save to keep it.',
   },
   VERSION_REQUIRED: { fr: 'Rechargez la page avant d’enregistrer.', en: 'Reload the page before saving.' },
   ACT_UNKNOWN: { fr: 'Action non reconnue. Rechargez la page.', en: 'Unknown action. Reload the page.' },
@@ -226,7 +189,6 @@ export const dossierNavWords = {
   thread: { fr: 'La candidature en un schéma', en: 'The application in one diagram' },
   exchanges: { fr: 'Échanges', en: 'Messages' },
   governance: { fr: 'Gouvernance', en: 'Governance' },
-  team: { fr: 'Équipe', en: 'Team' },
   outcome: { fr: 'Dépôt et décision', en: 'Submission and decision' },
   mission: { fr: 'L’équipe et le lieu', en: 'The team and the building' },
   progress: { fr: 'Suivi', en: 'Progress' },

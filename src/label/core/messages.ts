@@ -235,13 +235,6 @@ export const taskNames: Readonly<Record<TaskState, Said>> = {
   done: { fr: 'Fait', en: 'Done' },
   blank: { fr: 'Laissé vide', en: 'Left blank' },
 };
-export const taskTones: Readonly<Record<TaskState, 'todo' | 'info' | 'success' | 'blank'>> = {
-  'to-do': 'todo',
-  'in-progress': 'info',
-  done: 'success',
-  blank: 'blank',
-};
-
 export const sectionButtonWords = {
   reply: { fr: 'Aller à la réponse', en: 'Go to the reply form' },
   publish: { fr: 'Aller à la publication', en: 'Go to the publish button' },

@@ -5,6 +5,7 @@ import { present } from '#kit/base/result.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
 import type { Role, Viewer } from '#kit/context/viewer.ts';
 import { mandatesInForce } from '#people/public.ts';
+import { figureGrid, presentedFigure } from '../../../test/harness/figure-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { signIn } from '../../../test/harness/territories.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
@@ -26,6 +27,7 @@ import { findCandidature } from '../candidature/candidatures/queries.ts';
 import { commitmentWords } from '../candidature/commitments/messages.ts';
 import { noteWords } from '../candidature/council-note/messages.ts';
 import { registerCount } from '../candidature/dossier/figures/counts.queries.ts';
+import { gridWords } from '../candidature/dossier/figures/messages.ts';
 import { agendaCandidatures } from '../candidature/team/council-request.queries.ts';
 import { labelsOn } from '../held/network/labels.queries.ts';
 import { workspace } from './workspace.page.ts';
@@ -139,7 +141,7 @@ onEmpty(
     assert.doesNotMatch(anna.text, /un an|État/);
     // The draft started from the opinion's reasons, which the decision publishes.
     anna.sees('Un projet solide et chiffré.');
-    await anna.follow('Ouvrir le dossier', 'Après le dépôt', 'Décision');
+    await anna.follow('Ouvrir le dossier', 'Décision');
     anna.sees('Un projet solide et chiffré.', '23 novembre 2029');
     const pages = /^\/(mon-espace|appels|candidatures|instruction|decisions|jury|labels)(?!.*\.pdf)/;
     for (const name of ['Anna', 'Bruno']) {
@@ -236,30 +238,26 @@ onEmpty(
       'Titre en français': 'Trégor',
       Territoire: 'Lannion (22113)',
     });
-    await erwan.follow('Acteurs recensés', 'Acteurs recensés');
+    await erwan.follow('4 Réponses', 'Chiffres du dossier');
     erwan.sees('L’annuaire ne permet pas de calculer ce chiffre');
-    await erwan.follow('Liste des tâches', 'Emplois', 'Emplois');
-    assert.doesNotMatch(erwan.text, /1 250|autres chiffres/);
-    const { fields } = (await own.visitor('Anna').get(`/candidatures/${slug}/dossier/chiffres/emplois`)).form(
-      'Enregistrer',
+    assert.doesNotMatch(erwan.text, /1 250/);
+    const figure = presentedFigure(await figureGrid(own.visitor('Anna'), `/candidatures/${slug}`), 'emplois');
+    const grid = erwan.path;
+    const { fields } = (await own.visitor('Erwan').get(grid)).form(gridWords.save);
+    assert.equal(
+      (await own.visitor('Erwan').post(grid, { ...fields, 'figure-emplois': figure })).status,
+      422,
     );
-    assert.equal((await own.visitor('Erwan').post(erwan.path, { ...fields, version: '0' })).status, 422);
     // One of the territory's own figures, unlike one typed in the dossier, is offered for any indicator.
     await recordTerritoryFigure(erwan);
-    erwan.sees('310 emplois');
-    await erwan.follow(
-      'Liste des tâches',
-      'Acteurs recensés',
-      'Acteurs recensés',
-      'Choisir parmi les autres chiffres',
-    );
-    await erwan.submit('Enregistrer', { '310 emplois': true });
+    await erwan.open(grid);
+    await erwan.submit('Enregistrer les chiffres', { 'Acteurs recensés > Chiffre présenté': /310 emplois/ });
     const { id } = present(await findCandidature(world.ctx, slug), slug);
     const unplaced = await registerCount(world.ctx, id, 'companies');
     assert.deepEqual([unplaced?.value, unplaced?.territories.map((one) => one.code)], [1, ['35']]);
     const clerk = await own.viewer('Fanny', 'council_secretariat');
     assert.deepEqual(await agendaCandidatures(world.ctx, clerk), []);
-    await anna.follow(noteWords.title.fr, noteWords.titleOnly.fr);
+    await anna.follow('3 Soutiens', noteWords.title.fr, noteWords.titleOnly.fr);
     await anna.submit('Proposer la candidature');
     assert.deepEqual(
       (await agendaCandidatures(world.ctx, clerk)).map((one) => one.title.en),

@@ -82,7 +82,7 @@ async function readableFile(
     };
   if (!ours || candidature.standing === 'historical') return null;
   const draft = frozenPart((await readWrittenPart(ctx, candidature)).toFreeze);
-  return { version: null, figures: cited(draft, (key) => `${base}/dossier/chiffres/${key}`) };
+  return { version: null, figures: cited(draft, (key) => `${base}/dossier/chiffres#chiffre-${key}`) };
 }
 
 /** From the public history, so never a decision that is being prepared. */

@@ -18,6 +18,7 @@ import { changePartNames, levelCoverage, newlyListedText, type Split } from '#re
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { handOn } from '../../../test/harness/decision-steps.ts';
 import { addFact } from '../../../test/harness/fact-steps.ts';
+import { takeCount } from '../../../test/harness/figure-steps.ts';
 import { events as eventsCall } from '../../../test/harness/funding-steps.ts';
 import { sirenOf } from '../../../test/harness/grant-jury-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
@@ -79,12 +80,11 @@ async function fileDossier(world: World) {
     ...Array.from({ length: 30 }, (_, rank) => `Atelier ${rank};${34 + rank}`),
   ]);
   await importList(lead, ['Nom;Effectif 2026', 'Laboratoire des marées;400'], 'academic');
-  for (const key of ['entreprises', 'emplois'])
-    await submit(lead, `/candidatures/essai/dossier/chiffres/${key}`, '/registre');
+  for (const key of ['entreprises', 'emplois']) await takeCount(lead, '/candidatures/essai', key);
   const candidature = await findCandidature(world.ctx, 'essai');
   const { indicators } = candidature.call.content;
   for (const { key } of indicators.slice(2))
-    await submit(lead, `/candidatures/essai/dossier/chiffres/${key}?saisie=nouveau`, key, {
+    await submit(lead, `/candidatures/essai/dossier/chiffres/${key}`, key, {
       value: '12',
       sourceTitleFr: 'Enquête',
       asOf: '2026',

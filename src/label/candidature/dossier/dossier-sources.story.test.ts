@@ -4,12 +4,11 @@ import { exampleId } from '#kit/base/ids.ts';
 import { present } from '#kit/base/result.ts';
 import { conversionWords } from '#kit/forms/messages.ts';
 import { saveForm } from '../../../../test/harness/actor-steps.ts';
+import { figureGrid, figureOptions, takeCount } from '../../../../test/harness/figure-steps.ts';
 import { addLabelled, addPromise } from '../../../../test/harness/life-steps.ts';
 import { openDraft, territoryLead } from '../../../../test/harness/territories.ts';
 import { SeenPage } from '../../../../test/harness/visitor.ts';
 import { story } from '../../../../test/harness/world.ts';
-import { dossierWords } from '../../core/dossier.messages.ts';
-import { registerCountWords } from './figures/messages.ts';
 
 story('an event on a commitment cites a source of its own territory', async (world) => {
   const source = present((await listSources(world.ctx))[0], 'the example has sources');
@@ -35,32 +34,20 @@ story('an event on a commitment cites a source of its own territory', async (wor
 
 story('a register count states the perimeter that was counted', async (world) => {
   const lead = await territoryLead(world, 'Iroise', 'iroise@example.org');
-  const path = `${await openDraft(lead, 'Iroise', '29019')}/dossier/chiffres/entreprises`;
+  const file = await openDraft(lead, 'Iroise', '29019');
+  const row = async () =>
+    (await figureGrid(lead, file)).root.querySelector('#chiffre-entreprises')?.text ?? '';
   const add = (name: string, commune = '') =>
     saveForm(lead, '/acteurs/nouveau', { name, commune, kind: 'sme' });
   await add('Algolab', 'Brest');
   await add('Voilerie', 'Rennes');
-  assert.match((await lead.get(path)).text, /annuaire 1 entreprise.*Périmètre : Brest \(29019\)/);
+  assert.match(await row(), /1\sentreprise.*Périmètre\s: Brest \(29019\)/s);
   for (const name of ['Kerlann', 'Sonar', 'Goémon']) await add(name);
-  const page = await lead.get(path);
-  assert.match(page.text, /annuaire 4 entreprises.*Périmètre : Brest/);
-  const taken = await lead.submit(page, 'Utiliser ce chiffre');
-  const figure =
-    taken.root.querySelectorAll('.choice').find((one) => one.text.includes('Annuaire'))?.text ?? '';
+  assert.match(await row(), /4\sentreprises.*Périmètre\s: Brest/s);
+  const taken = figureOptions(await takeCount(lead, file, 'entreprises'), 'entreprises');
+  const figure = taken.find(({ text }) => text.includes('Annuaire'))?.text ?? '';
   assert.match(figure, /4\sentreprises.*Brest/s);
   assert.doesNotMatch(figure, /tout l’annuaire/);
-});
-
-story('a figure’s page ticks no blank, and takes a typed number in one step', async (world) => {
-  const lead = await territoryLead(world, 'Iroise', 'iroise@example.org');
-  const page = await lead.get(`${await openDraft(lead, 'Iroise', '29019')}/dossier/chiffres/entreprises`);
-  assert.equal(page.root.querySelector('[name=figure][checked]'), null);
-  const form = page.form(registerCountWords.useTyped);
-  const refused = await lead.send(form, { value: '412' });
-  assert.equal(refused.status, 422);
-  assert.equal(refused.root.querySelector('[name=value]')?.getAttribute('value'), '412');
-  const saved = await lead.send(form, { value: '412', asOf: '2025', sourceTitleFr: 'Enquête' });
-  saved.shows((lang) => `${dossierWords.figureInDossier[lang]} 412`);
 });
 
 story('a HEIC photograph or a TIFF scan is refused with the way to convert it', async (world) => {

@@ -1,20 +1,23 @@
 import assert from 'node:assert/strict';
+import {
+  figureGrid,
+  figureOptions,
+  presentedFigure,
+  presentFigure,
+} from '../../../../test/harness/figure-steps.ts';
 import { story } from '../../../../test/harness/world.ts';
+import { gridWords } from './figures/messages.ts';
 
 const file = '/candidatures/digital-grenoble-repetition';
 const question = `${file}/dossier/questions/entrepreneurs`;
 const answerLabel = 'Votre réponse';
 
-story('the team reads its task list: every state, progress, team, what is missing', async ({ enter }) => {
+story('the team reads what is missing, in progress, left blank and waived', async ({ enter }) => {
   const editor = await enter('mandate/territory-editor');
-  const { text, status } = await editor.get(`${file}/dossier`);
-  assert.equal(status, 200);
-  for (const word of ['À faire', 'En cours', 'Fait', 'Laissé vide', 'Non exigé', 'Candidature d’essai']) {
-    assert.ok(text.includes(word), word);
-  }
+  (await editor.get(`${file}/dossier`)).shows('Candidature d’essai', 'Il manque 14 éléments');
+  const { text } = await editor.get(`${file}/dossier/verification`);
+  assert.match(text, /Réponses encore en cours/);
   assert.match(text, /Raison : Statistique locale introuvable/);
-  assert.match(text, /Responsable 1 \(fictif\), responsable de l’équipe/);
-  assert.match(text, /Il manque \d+ éléments/);
   assert.match(text, /été 2014/);
 });
 
@@ -92,7 +95,7 @@ story(
     assert.match(refused.text, /Indiquez pourquoi vous laissez cet élément vide/);
     assert.equal(refused.form('Enregistrer').fields['text'], 'Un début');
     await editor.submit(refused, 'Laisser vide', { 'Raison de l’absence de réponse': 'Pas encore désigné' });
-    assert.match((await editor.get(`${file}/dossier`)).text, /Raison : Pas encore désigné/);
+    assert.match((await editor.get(`${file}/dossier/verification`)).text, /Raison : Pas encore désigné/);
   },
 );
 
@@ -100,26 +103,27 @@ story(
   'a figure is chosen among rivals shown with their proof, or left blank with a reason',
   async ({ enter }) => {
     const editor = await enter('mandate/territory-editor');
-    const jobs = await editor.get(`${file}/dossier/chiffres/emplois`);
-    assert.match(jobs.text, /40 000/);
-    assert.match(jobs.text, /15 000/);
-    assert.match(jobs.text, /Périmètre/);
-    const none = await editor.submit(jobs, 'Enregistrer');
-    assert.equal(none.status, 422);
-    assert.match(none.text, /Choisissez un chiffre/);
-    const { fields, action } = jobs.form('Enregistrer');
-    const unexplained = await editor.post(action, { ...fields, figure: 'none' });
+    const grid = await figureGrid(editor, file);
+    const rivals = figureOptions(grid, 'emplois');
+    for (const value of ['40 000', '15 000'])
+      assert.ok(
+        rivals.some(({ text }) => text.includes(value)),
+        value,
+      );
+    const unexplained = await presentFigure(editor, file, 'emplois', 'none');
     assert.equal(unexplained.status, 422);
     assert.match(unexplained.text, /Indiquez pourquoi vous laissez cet élément vide/);
-    const forged = await editor.post(action, { ...fields, figure: '00000000-0000-7000-8000-000000000000' });
+    const { fields, action } = grid.form(gridWords.save);
+    const forged = await editor.post(action, {
+      ...fields,
+      'figure-emplois': '00000000-0000-7000-8000-000000000000',
+    });
     assert.equal(forged.status, 422);
     assert.match(forged.text, /pas disponible pour cet indicateur/);
-    const [radio] = jobs.root.querySelectorAll('input[name=figure]');
-    const kept = await editor.post(action, { ...fields, figure: radio?.getAttribute('value') ?? '' });
-    assert.match(kept.path, /dossier$/);
-    const stale = await editor.post(action, { ...fields, figure: 'none', reason: 'Trop de rivaux' });
-    assert.equal(stale.status, 422);
-    assert.match(stale.text, /Un collègue a changé ce choix/);
+    const id = rivals.find(({ text }) => text.includes('15 000'))?.value ?? '';
+    const kept = await presentFigure(editor, file, 'emplois', id);
+    assert.equal(presentedFigure(kept, 'emplois'), id);
+    assert.match(kept.root.querySelector('#chiffre-emplois .figure-row-proof')?.text ?? '', /Périmètre/);
   },
 );
 
@@ -139,7 +143,7 @@ story(
         'experimentation',
       ].map((key) => `${file}/dossier/questions/${key}`),
       ...['emplois', 'capital-amorcage', 'capital-risque', 'capital-developpement', 'evenements'].map(
-        (key) => `${file}/dossier/chiffres/${key}`,
+        (key) => `${file}/dossier/chiffres#chiffre-${key}`,
       ),
       `${file}/dossier/pieces#dossier-type`,
       `${file}/dossier/pieces#deliberation`,

@@ -1,3 +1,4 @@
+import { byField } from '#kit/forms/declare-form.tsx';
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, signedIn, those } from '#kit/http/route-line.ts';
 import { supportPermissions } from '../../core/permissions.ts';
@@ -15,8 +16,9 @@ import { coverForm } from './embeds/cover.page.tsx';
 import { insertForm } from './embeds/insert.page.ts';
 import { layoutForm } from './embeds/layout.page.tsx';
 import { postPicture, showDraftPicture } from './embeds/pictures.page.ts';
-import { postCount, postFigureChoice, showFigureChoice } from './figures/choice.page.tsx';
+import { figureEntry } from './figures/entry.page.ts';
 import { postFigureGrid, showFigureGrid } from './figures/grid.page.tsx';
+import { figureUpdate } from './figures/update.page.ts';
 import { showGovernanceCheck } from './governance/check.page.tsx';
 import { postGovernance, showGovernance } from './governance/edit.page.tsx';
 import {
@@ -31,6 +33,11 @@ import { wordImportRoutes } from './word/routes.ts';
 
 const pieceManage = those(supportPermissions, 'piece.manage');
 const commitmentManage = those(supportPermissions, 'commitment.manage');
+const postFigure = byField('act', {
+  update: figureUpdate.postOn(showFigureGrid),
+  enter: figureEntry.post,
+  '': figureEntry.post,
+});
 
 export const dossierRoutes: readonly Route[] = [
   at('GET', '/appels/:slug/gouvernance', everybody(), showGovernanceCheck, { steady: true } as const),
@@ -45,8 +52,8 @@ export const dossierRoutes: readonly Route[] = [
   ...form('/candidatures/:slug/dossier/questionnaire', signedIn(), questionnaireForm),
   at('GET', '/candidatures/:slug/dossier/chiffres', signedIn(), showFigureGrid),
   at('POST', '/candidatures/:slug/dossier/chiffres', signedIn(), postFigureGrid),
-  at('GET', '/candidatures/:slug/dossier/chiffres/:key', signedIn(), showFigureChoice),
-  at('POST', '/candidatures/:slug/dossier/chiffres/:key', signedIn(), postFigureChoice),
+  at('GET', '/candidatures/:slug/dossier/chiffres/:key', signedIn(), figureEntry.show),
+  at('POST', '/candidatures/:slug/dossier/chiffres/:key', signedIn(), postFigure),
   at('GET', '/candidatures/:slug/dossier/pieces', pieceManage, showPieces),
   at('POST', '/candidatures/:slug/dossier/pieces', pieceManage, postPiece, {
     upload: true,
@@ -61,7 +68,6 @@ export const dossierRoutes: readonly Route[] = [
   ...form('/candidatures/:slug/dossier/engagements/:id/correction', commitmentManage, commitmentCorrection),
   at('GET', '/candidatures/:slug/dossier/gouvernance', signedIn(), showGovernance),
   at('POST', '/candidatures/:slug/dossier/gouvernance', signedIn(), postGovernance),
-  at('POST', '/candidatures/:slug/dossier/chiffres/:key/registre', signedIn(), postCount),
   ...wordImportRoutes,
   ...planSpreadsheetRoutes,
 ];

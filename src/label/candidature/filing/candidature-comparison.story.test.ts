@@ -1,6 +1,14 @@
 import assert from 'node:assert/strict';
+import {
+  figureGrid,
+  figureOptions,
+  presentedFigure,
+  presentFigure,
+  takeCount,
+} from '../../../../test/harness/figure-steps.ts';
 import { fileEverything, openDraft } from '../../../../test/harness/territories.ts';
 import { story } from '../../../../test/harness/world.ts';
+import { gridWords } from '../dossier/figures/messages.ts';
 
 const file = '/candidatures/digital-grenoble-repetition';
 const comparison = `${file}/depots/comparaison`;
@@ -17,8 +25,7 @@ story(
     await write('Trois axes pour dix ans');
     await fileEverything(lead, file);
     await write('Quatre axes pour dix ans');
-    const { fields, action } = (await lead.get(`${file}/dossier/chiffres/entreprises`)).form('Enregistrer');
-    await lead.post(action, { ...fields, figure: 'none', reason: 'Les sources se contredisent' });
+    await presentFigure(lead, file, 'entreprises', 'none', 'Les sources se contredisent');
     await fileEverything(lead, file);
     await write('Quatre axes pour vingt ans');
 
@@ -58,44 +65,35 @@ story('a new file begins with what was deposited last time, taken by a button', 
 
 story('what the register counts becomes a figure with its source once the team takes it', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
-  const figures = `${file}/dossier/chiffres/entreprises`;
-  const page = await lead.get(figures);
-  const [, count = ''] =
-    /Compté dans l’annuaire (\d+) entreprises.*Compté dans l’annuaire le 23 novembre 2026/.exec(page.text) ??
-    [];
-  assert.ok(Number(count) > 0, page.text);
+  const page = await figureGrid(lead, file);
+  const [offer] = figureOptions(page, 'entreprises');
+  const [, count = ''] = /^(\d+) entreprises · Compté dans l’annuaire/.exec(offer?.text ?? '') ?? [];
+  assert.ok(Number(count) > 0, offer?.text);
   assert.match(page.text, /Périmètre : Grenoble-Alpes-Métropole \(200040715\)/);
-  const { fields, action } = page.form('Utiliser ce chiffre');
-  const stale = await lead.post(action, { ...fields, seen: '1' });
-  assert.equal(stale.status, 422);
-  assert.match(stale.text, /L’annuaire a changé entre-temps/);
-  const { present, ...released } = fields;
-  const taken = await lead.post(action, released);
-  await lead.post(action, released);
-  const offered = taken.root.querySelectorAll('.choice').filter((one) => one.text.includes('Annuaire'));
-  assert.equal(offered.length, 1, 'sent twice, added once');
-  assert.match(offered[0]?.text ?? '', new RegExp(`${count}\\sentreprises`));
-  assert.equal(offered[0]?.querySelector('input')?.hasAttribute('checked'), false, 'known, not chosen');
-  const used = await lead.submit(taken, 'Utiliser ce chiffre');
-  assert.match(used.root.querySelector('.choice:has([checked])')?.text ?? '', /Annuaire/);
-  const listed = page.root.querySelector('[aria-labelledby=counted] a')?.getAttribute('href') ?? '';
+  const taken = await takeCount(lead, file, 'entreprises');
+  const [kept, ...more] = figureOptions(taken, 'entreprises').filter(({ text }) => text.includes('Annuaire'));
+  assert.deepEqual([presentedFigure(taken, 'entreprises'), more], [kept?.value, []]);
+  assert.match(kept?.text ?? '', new RegExp(`^${count} entreprises`));
+  taken.shows('Compté dans l’annuaire le 23 novembre 2026');
+  const listed =
+    page.root.querySelectorAll('#chiffre-entreprises details a').at(-1)?.getAttribute('href') ?? '';
   assert.match((await world.visitor().get(listed)).text, new RegExp(`${count} `), 'the list shows as many');
 });
 
 story('a count tells nobody else where a file is prepared, and is filed like any figure', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
   const secret = await openDraft(lead, 'Secret', '38185');
-  const room = '/dossier/chiffres/entreprises';
-  const taken = await lead.submit(await lead.get(secret + room), 'Utiliser ce chiffre');
+  const taken = await takeCount(lead, secret, 'entreprises');
   assert.match(taken.text, /Grenoble \(38185\)/);
   for (const path of ['/', '/chiffres/entreprises-numeriques', '/sources'])
     assert.doesNotMatch((await world.visitor().get(path)).text, /38185|Compté dans l’annuaire/, path);
-  const choice = taken.root.querySelectorAll('.choice').find((one) => one.text.includes('38185'));
-  const figure = choice?.querySelector('input')?.getAttribute('value') ?? '';
-  const other = await lead.get(file + room);
+  const other = await figureGrid(lead, file);
   assert.doesNotMatch(other.text, /38185/);
-  assert.equal((await lead.post(other.path, { ...other.form('Enregistrer').fields, figure })).status, 422);
-  await lead.post(taken.path, { ...taken.form('Enregistrer').fields, figure });
+  const forged = { 'figure-entreprises': presentedFigure(taken, 'entreprises') };
+  assert.equal(
+    (await lead.post(other.path, { ...other.form(gridWords.save).fields, ...forged })).status,
+    422,
+  );
   const filed = await lead.get(await fileEverything(lead, secret));
   assert.match(filed.text, /Grenoble \(38185\)\. Source : Annuaire/);
 });

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { exampleId } from '#kit/base/ids.ts';
+import { explainFigure } from '../../../../test/harness/figure-steps.ts';
 import { outbox } from '../../../../test/harness/stored.ts';
 import type { Visitor } from '../../../../test/harness/visitor.ts';
 import { story, type World } from '../../../../test/harness/world.ts';
@@ -19,9 +20,8 @@ async function explainEverything(editor: Visitor): Promise<void> {
     const page = await editor.get(link.replace(/#.*/, ''));
     if (link.includes('/questions/')) {
       await editor.submit(page, 'Laisser vide', { 'Raison de l’absence de réponse': 'Pas encore connu' });
-    } else if (link.includes('/chiffres/')) {
-      const { fields, action } = page.form('Enregistrer');
-      await editor.post(action, { ...fields, figure: 'none', reason: 'Introuvable' });
+    } else if (link.includes('/chiffres#')) {
+      await explainFigure(editor, link);
     } else {
       const slot = link.slice(link.indexOf('#') + 1);
       const once = `explained-${slot}`;

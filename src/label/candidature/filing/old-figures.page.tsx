@@ -32,7 +32,7 @@ export function OldFigures({ visit, slug, figures, isAnnounced }: Props): VNode 
       const text = `${countText(count, figure.unit, lang)} (${w.directory})`;
       choices.push({ text, figure: '', count: String(count.value), kind: count.counted });
     }
-    if (choices.length === 0) return <a href={visit.href(`${path}?saisie=nouveau`)}>{w.enter}</a>;
+    if (choices.length === 0) return <a href={visit.href(path)}>{w.enter}</a>;
     const replaced = { slug, indicator: indicator.key, replaces: figure.id };
     return choices.map(({ text, ...choice }) => (
       <figureUpdate.Form
@@ -71,7 +71,7 @@ export function MovedCounts({ visit, slug, figures }: Props): VNode | null {
       <ul>
         {figures.map(({ indicator, figure, count }) => (
           <li key={indicator.key}>
-            <a href={visit.href(`/candidatures/${slug}/dossier/chiffres/${indicator.key}`)}>
+            <a href={visit.href(`/candidatures/${slug}/dossier/chiffres#chiffre-${indicator.key}`)}>
               {indicator.name[lang]}
             </a>
             {count && w.moved(figureText(saidFigure(figure), lang), countText(count, figure.unit, lang))}

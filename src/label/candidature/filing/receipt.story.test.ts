@@ -5,6 +5,7 @@ import { verifyCheckpoint } from '#journal/checkpoints/checkpoint.queries.ts';
 import { changeKey, setUpKeys } from '#journal/checkpoints/keys.actions.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { sampleFiles } from '#kit/files/sample-files.ts';
+import { explainFigure } from '../../../../test/harness/figure-steps.ts';
 import { inviteLetter, letters, rehearsal, signLetter } from '../../../../test/harness/letter-steps.ts';
 import { addTerritory, sqlOn } from '../../../../test/harness/other-file.ts';
 import { attachFile } from '../../../../test/harness/piece-steps.ts';
@@ -30,8 +31,7 @@ async function fileIt(world: World) {
     if (page.path.includes('/questions/')) {
       await editor.submit(page, 'Laisser vide', { 'Raison de l’absence de réponse': 'Pas encore connu' });
     } else {
-      const { fields, action } = page.form('Enregistrer');
-      await editor.post(action, { ...fields, figure: 'none', reason: 'Introuvable' });
+      await explainFigure(editor, one.getAttribute('href') ?? '');
     }
   }
   const lead = await world.enter('mandate/territory-lead');

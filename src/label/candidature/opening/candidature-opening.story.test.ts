@@ -39,7 +39,7 @@ story('a lead opens a candidature: the template is recorded, and nobody else lea
   const form = await lead.get('/candidatures/nouvelle?appel=french-tech-2014');
   const opened = await lead.submit(form, 'Ouvrir le brouillon', names);
   assert.equal(opened.path, '/candidatures/digital-grenoble-2026/dossier');
-  assert.match(opened.text, /Dossier : Digital Grenoble 2026/);
+  assert.equal(opened.root.querySelector('h1')?.text, 'Digital Grenoble 2026');
   const page = await lead.get('/candidatures/digital-grenoble-2026');
   assert.match(page.text, /Modèle : .*, version 1/);
   assert.match(page.text, /Territoire : Grenoble-Alpes-Métropole \(200040715\)/);

@@ -98,7 +98,7 @@ story('another team finds none of these pages, nor anybody without a mandate', a
       if (room.startsWith('dossier'))
         assert.equal((await visitor.post(`${file}/${room}`, {})).status, 404, room);
     }
-  const count = `${file}/dossier/chiffres/entreprises/registre`;
-  assert.equal((await other.post(count, { seen: '1', once: 'forced-by-hand' })).status, 404);
+  const count = `${file}/dossier/chiffres/entreprises`;
+  assert.equal((await other.post(count, { act: 'update', count: '1', once: 'forced-by-hand' })).status, 404);
   assert.match((await world.visitor().get(`${file}/dossier/equipe`)).path, /^\/connexion/);
 });

@@ -8,7 +8,6 @@ export const teamWords = {
     fr: 'Un rôle s’applique à toutes les candidatures de votre organisation. Les contributeurs rédigent le dossier et le responsable le dépose.',
     en: 'A role applies to all your organisation’s applications. Editors write the application and the lead submits it.',
   },
-  manage: { fr: 'Gérer l’équipe et les lecteurs', en: 'Manage the team and readers' },
   members: { fr: 'Membres de l’équipe', en: 'Team members' },
   member: { fr: 'Personne', en: 'Person' },
   role: { fr: 'Rôle', en: 'Role' },

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { piecesOf } from '#evidence/public.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { story } from '../../../../test/harness/world.ts';
-import { teamPageWords } from '../../overview/team-page/messages.ts';
+import { dossierNavWords } from '../../core/dossier.messages.ts';
 import { outsideVoteWords as w } from './outside-vote.messages.ts';
 
 const dossier = '/candidatures/digital-grenoble-repetition';
@@ -34,7 +34,7 @@ story(
       (await piecesOf(world.ctx, subject)).filter(
         (one) => one.filename === 'deliberation.pdf' && !one.withdrawal,
       );
-    assert.ok((await lead.get(`${dossier}/dossier`)).root.querySelector(`a[href="${list}"]`));
+    assert.ok((await lead.get(`${dossier}/dossier/lettres`)).root.querySelector(`a[href="${list}"]`));
     assert.equal(await send(list, vote), 422, 'the signed file is required');
     assert.equal(await send(list, vote, 'not a PDF'), 422);
     assert.equal(
@@ -68,7 +68,7 @@ story(
     assert.equal((await attached()).length, 1);
 
     const card = async () =>
-      (await lead.get(`${dossier}/dossier`)).find('region', teamPageWords.vote).content;
+      (await lead.get(`${dossier}/dossier`)).find('region', dossierNavWords.support).content;
     assert.equal((await card()).match(/38/g)?.length, 1, 'without a bar, the sentence has the count');
     assert.equal(await send(edit, { against: '2', abstain: '1' }), 303);
     assert.equal((await card()).match(/38/g)?.length, 1, 'the bar’s count is not said again');

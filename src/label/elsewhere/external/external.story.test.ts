@@ -5,6 +5,7 @@ import { exposureWords } from '#register/team-table/exposures/messages.ts';
 import { exposuresPath } from '#register/team-table/exposures/page.tsx';
 import { editWords } from '#reports/editing/messages.ts';
 import { settingsWords } from '#site/settings/messages.ts';
+import { figureGrid, presentedFigure, presentFigure } from '../../../../test/harness/figure-steps.ts';
 import { inviteLetter, signLetter } from '../../../../test/harness/letter-steps.ts';
 import { sqlOn } from '../../../../test/harness/other-file.ts';
 import { attachFile } from '../../../../test/harness/piece-steps.ts';
@@ -92,7 +93,7 @@ onEmpty(
 
 onEmpty('an upgrade moves into its private dossier a figure that release 0.3 published', async (world) => {
   const lead = await leadOfNewTerritory(world, 'Armor');
-  const choice = `${await start(lead, { questions })}/dossier/chiffres/emplois`;
+  const file = await start(lead, { questions });
   await lead.submit(
     await lead.get('/chiffres/gestion/nouveau?indicateur=emplois'),
     'Enregistrer le chiffre',
@@ -106,7 +107,7 @@ onEmpty('an upgrade moves into its private dossier a figure that release 0.3 pub
     },
   );
   const { id } = await storedRow(world, 'evidence.figure', {});
-  await lead.send((await lead.get(choice)).form(dossierWords.save), { figure: String(id) });
+  await presentFigure(lead, file, 'emplois', String(id));
   const published = async (): Promise<(number | null)[]> => {
     await hideTypedFigures(world.ctx);
     return (await allFigures(world.ctx)).flatMap((one) => one.figures.map(({ value }) => value));
@@ -117,7 +118,7 @@ onEmpty('an upgrade moves into its private dossier a figure that release 0.3 pub
   assert.deepEqual(await published(), []);
   (await world.visitor().get('/chiffres')).lacks('731');
   const kept = await storedRow(world, 'label.counted_figure', {});
-  assert.equal((await lead.get(choice)).form(dossierWords.save).fields['figure'], kept['id']);
+  assert.equal(presentedFigure(await figureGrid(lead, file), 'emplois'), kept['id']);
   const task = await lead.get(exposuresPath);
   assert.ok((await lead.get('/mon-espace')).body.includes(exposuresPath));
   (await lead.send(task.form(exposureWords.publish), { items: [String(id)] })).shows(exposureWords.none);
@@ -354,7 +355,7 @@ onEmpty(
       422,
     );
     const typed = await team.post(figurePath, { ...figure, once: 'figure-1', value: '731' });
-    const replaces = typed.form(dossierWords.save.fr).fields['figure'] ?? '';
+    const replaces = presentedFigure(typed, 'emplois');
     await storedRow(world, 'label.figure_choice', { figure_id: replaces });
     const corrected = await team.post(figurePath, {
       ...figure,
@@ -365,10 +366,9 @@ onEmpty(
     assert.match(corrected.text, /737/);
     assert.doesNotMatch(corrected.text, /731/);
     await storedRow(world, 'label.figure_choice', {
-      figure_id: corrected.form(dossierWords.save.fr).fields['figure'] ?? '',
+      figure_id: presentedFigure(corrected, 'emplois'),
       version: 2,
     });
-    await team.submit(corrected, dossierWords.save.fr);
     assert.deepEqual(await allFigures(world.ctx), []);
     assert.deepEqual(await listSources(world.ctx), []);
     for (const path of ['/chiffres', '/chiffres.csv', '/chiffres.json', '/sources', '/journal'])

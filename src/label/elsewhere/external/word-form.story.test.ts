@@ -8,7 +8,7 @@ import { countedLimit } from '../../candidature/dossier/answers/rules.ts';
 import { readAnswers } from '../../candidature/dossier/draft.queries.ts';
 import { questionsOf } from '../../candidature/dossier/word/headings.rules.ts';
 import { wordImportWords } from '../../candidature/dossier/word/messages.ts';
-import { teamPageWords } from '../../overview/team-page/messages.ts';
+import { stepWords } from '../../candidature/drafting/steps.messages.ts';
 import { externalWords as w, wordFormRefusals } from './messages.ts';
 
 const hint = paragraph(run('Dites à qui il sert, et comment.', '<w:i/>'));
@@ -37,7 +37,7 @@ onPeople('a blank Word form proposes a call’s questions, and the filled form a
   assert.deepEqual(await helps(), ['', 'Dites à qui il sert, et comment.']);
 
   const dossier = () => lead.get(`/candidatures/${slug}/dossier`);
-  const wordButton = '.page-actions > a[href$="/dossier/word"]';
+  const wordButton = '.page-actions a[href$="/dossier/word"]';
   assert.ok((await dossier()).root.querySelector(wordButton));
 
   const imported = async (file, more = {}) => {
@@ -53,10 +53,8 @@ onPeople('a blank Word form proposes a call’s questions, and the filled form a
     );
   const written = { 'nom-du-projet': 'Atelier', 'votre-projet': 'Réparer des vélos.' };
   assert.deepEqual(await answers(), written);
-  const { root } = (await dossier())
-    .shows(withValues(teamPageWords.inProgress, 2))
-    .lacks(teamPageWords.noSummary);
-  assert.deepEqual([root.querySelector(wordButton), root.querySelectorAll('.stages li').length], [null, 2]);
+  const { root } = (await dossier()).shows(withValues(stepWords.inProgress, 2));
+  assert.equal(root.querySelector(wordButton), null);
 
   const again = await lead.follow(await lead.get(`/candidatures/${slug}/externe/appel`), w.fromWord);
   const longer = await lead.send(

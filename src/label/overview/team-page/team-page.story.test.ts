@@ -1,21 +1,67 @@
 import assert from 'node:assert/strict';
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import { findingWords } from '#register/observatory/findings/messages.ts';
+import { findingsPath } from '#register/public.ts';
 import { gatherPledge, signPledge, writeAnswer } from '../../../../test/harness/dossier-steps.ts';
 import { outsideWriter } from '../../../../test/harness/dossier-writers.ts';
 import { inviteLetter } from '../../../../test/harness/letter-steps.ts';
+import { leadInGrenoble } from '../../../../test/harness/list-versions.ts';
+import { importPublicList, nationalList } from '../../../../test/harness/national-list.ts';
+import { startExternal } from '../../../../test/harness/support-steps.ts';
+import { territoryLead } from '../../../../test/harness/territories.ts';
 import type { SeenPage } from '../../../../test/harness/visitor.ts';
 import { filled } from '../../../../test/harness/wording.ts';
-import { story } from '../../../../test/harness/world.ts';
-import { stageWords } from '../../candidature/drafting/messages.ts';
+import { onPeople, story } from '../../../../test/harness/world.ts';
+import { stepWords } from '../../candidature/drafting/steps.messages.ts';
 import { letterSigningWords } from '../../candidature/letters/signing.messages.ts';
 import { dossierNavWords } from '../../core/dossier.messages.ts';
 import { teamPageWords } from './messages.ts';
 
 const file = '/candidatures/digital-grenoble-repetition';
 
-function stateOf({ root }: SeenPage, name: { fr: string }) {
-  const stage = root.querySelectorAll('.stages li').find((one) => one.querySelector('b')?.text === name.fr);
-  return stage?.getAttribute('data-state');
-}
+const toneOf = ({ root }: SeenPage, step: string) =>
+  root.querySelector(`[aria-labelledby=step-${step}] .badge`)?.getAttribute('data-tone');
+const currentTab = ({ root }: SeenPage) => root.querySelector('.page-top .view-tabs [aria-current]')?.text;
+const next = (label: Said) => (lang: Lang) => teamPageWords.resume[lang](label[lang]);
+
+onPeople(
+  'a new team is led from its list to its documents, and keeps the steps on the way',
+  async (world) => {
+    const lead = await leadInGrenoble(world);
+    const dossier = await startExternal(lead);
+    const open = () => lead.get(`${dossier}/dossier`);
+    const upload = await lead.follow(await open(), next(stepWords.importList));
+    assert.equal(currentTab(upload), dossierNavWords.territory.fr);
+    const body = new FormData();
+    body.append('file', new Blob(['Nom;Ville\nAlvea;Grenoble']), 'liste.csv');
+    const action = upload.root.querySelector('main form[enctype]')?.getAttribute('action') ?? '';
+    assert.equal(currentTab(await lead.navigate(action, body)), dossierNavWords.territory.fr);
+
+    await importPublicList(lead, nationalList());
+    const findings = await lead.follow(await open(), next(stepWords.chooseFindings));
+    const kept = await lead.send(findings.form(findingWords.keepBest));
+    assert.equal(currentTab(kept), dossierNavWords.territory.fr);
+    assert.notEqual(currentTab(await lead.get(findingsPath)), dossierNavWords.territory.fr);
+    const overview = await lead.follow(kept, dossierNavWords.overview);
+    assert.equal(
+      currentTab(await lead.follow(overview, next(stepWords.nameChampions))),
+      dossierNavWords.territory.fr,
+    );
+
+    const other = await territoryLead(world, 'Armor', 'armor@exemple.invalid');
+    const named = `/territoires/armor${findingsPath}?candidature=${dossier.split('/').at(-1)}`;
+    (await other.get(named)).withStatus(200).lacks(dossierNavWords.territory);
+
+    await writeAnswer(lead, dossier, 'votre-projet', 'Un port.');
+    const written = await open();
+    assert.equal(written.link(next(dossierNavWords.sending)), `${dossier}/dossier/verification`);
+    const files = written.root.querySelectorAll('.step-documents a[data-turbo]');
+    assert.deepEqual(
+      files.map((one) => one.getAttribute('href')?.replace(`${dossier}/`, '')),
+      ['dossier.pdf', 'dossier.docx', 'dossier.zip', 'dossier/presentation.pptx', 'dossier/presentation.pdf'],
+    );
+  },
+);
 
 story(
   'the team’s page follows the draft and its letters, and a writer gets only the draft',
@@ -23,18 +69,11 @@ story(
     const lead = await world.enter('mandate/territory-lead');
     const open = () => lead.get(`${file}/dossier`);
     const before = await open();
-    const names = [stageWords.dossier, dossierNavWords.support, stageWords.vote, dossierNavWords.file];
-    assert.deepEqual(
-      names.map((name) => stateOf(before, name)),
-      ['current', 'to-come', 'to-come', 'to-come'],
-    );
-    assert.equal(before.root.querySelectorAll('.page-main details').length, 0);
+    assert.deepEqual([toneOf(before, 'support'), toneOf(before, 'answers')], ['todo', 'warning']);
 
     await writeAnswer(lead, file, 'masse-critique', 'Une **vallée** de <puces>.');
     await gatherPledge(world, lead, file);
-    const signed = await open();
-    assert.equal(stateOf(signed, dossierNavWords.support), 'done');
-    assert.match(signed.root.querySelector('.dossier-sheets')?.text ?? '', /Une vallée de <puces>\./);
+    (await open()).shows(filled(stepWords.letters, 1)).find('link', stepWords.seeLetters);
 
     const request = {
       structure: 'Halle du Port',
@@ -44,14 +83,15 @@ story(
     };
     await lead.post(`${file}/dossier/lettres`, request);
     const waiting = await open();
-    assert.equal(stateOf(waiting, dossierNavWords.support), 'current');
-    waiting.shows(filled(stageWords.letters, 1, 2), 'Banque du Port');
+    assert.equal(toneOf(waiting, 'support'), 'warning');
+    waiting.shows(filled(stepWords.asked, 2), filled(stepWords.remind, 1));
 
     const writer = await outsideWriter(world, lead, file, 'wanda@example.org');
     const own = await writer.get(`${file}/dossier`);
-    own.shows(teamPageWords.asRead);
-    own.lacks('Banque du Port');
-    assert.equal(own.root.querySelector('.stages'), null);
+    own
+      .shows(teamPageWords.dossier)
+      .lacks(dossierNavWords.territory, dossierNavWords.support, teamPageWords.talk);
+    assert.equal(own.root.querySelectorAll('.step-cards > section').length, 1);
 
     const outline = (await writer.get(`${file}/dossier/questions/projet`)).root.querySelectorAll(
       '.dossier-outline [data-state]',

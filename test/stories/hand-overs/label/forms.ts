@@ -127,10 +127,18 @@ export const forms = {
     },
   },
   blankFigure: {
-    route: `${dossier}/chiffres/:key`,
+    route: `${dossier}/chiffres`,
     fields: {
-      figure: unmarked('It chooses between a figure and a reason.', 'none'),
-      reason: marked('Raison Pervenche', compared),
+      ...Object.fromEntries(
+        ['figure', 'value', 'date', 'source', 'reason'].flatMap((cell) =>
+          ['acteurs', 'emplois', 'brevets'].map((key) => [
+            `${cell}-${key}`,
+            unmarked('It enters what a figure’s own form enters: see grid.story.test.ts.'),
+          ]),
+        ),
+      ),
+      'figure-brevets': unmarked('It chooses between a figure and a reason.', 'none'),
+      'reason-brevets': marked('Raison Pervenche', compared),
     },
   },
   document: { route: `${dossier}/pieces`, fields: { file: marked(pdfNamed('quenouille.pdf'), examiners) } },

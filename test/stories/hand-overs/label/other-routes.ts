@@ -34,7 +34,6 @@ export const otherRoutes: Readonly<Record<string, string>> = {
   ...because('It sends, publishes or links what is already entered.', [
     'engagements',
     'dossier/assemblee',
-    'dossier/chiffres/:key/registre',
     'dossier/lettres/:id/affichage',
     'dossier/lettres/propositions',
     'dossier/notes/:id/engagements',
@@ -46,7 +45,6 @@ export const otherRoutes: Readonly<Record<string, string>> = {
     'dossier/questions/:key/ajout',
     'dossier/questions/:key/disposition',
   ]),
-  ...because('It enters what a figure’s own form enters: see grid.story.test.ts.', ['dossier/chiffres']),
   ...because('It enters the plan and its commitments: see plan.story.test.ts.', [
     'dossier/plan',
     'dossier/plan/:id',

@@ -6,6 +6,7 @@ import { perimeterOf } from '#register/actors/places/in-perimeter.rules.ts';
 import { saveForm } from '../../../../../test/harness/actor-steps.ts';
 import { writeAnswer } from '../../../../../test/harness/dossier-steps.ts';
 import { addFact } from '../../../../../test/harness/fact-steps.ts';
+import { takeCount } from '../../../../../test/harness/figure-steps.ts';
 import { rehearsalFile as file, fileRehearsal } from '../../../../../test/harness/filed-candidature.ts';
 import { assertStaysAsIssued } from '../../../../../test/harness/issued.ts';
 import { addJury, expertMandate } from '../../../../../test/harness/jury-rows.ts';
@@ -24,7 +25,6 @@ import { dossierWords } from '../../../core/dossier.messages.ts';
 import { oldFigureWords } from '../../filing/old-figures.messages.ts';
 import { printWarningWords } from '../../filing/print-warnings.messages.ts';
 import { limitRefusals, mergeWords } from '../answers/messages.ts';
-import { registerCountWords } from '../figures/messages.ts';
 import { updateWords } from '../figures/update.messages.ts';
 import { embedWords as w } from './messages.ts';
 
@@ -254,7 +254,7 @@ story(
 
 story('the check names a count that the directory no longer gives', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
-  await lead.send((await lead.get(`${file}/dossier/chiffres/emplois`)).form(registerCountWords.accept));
+  await takeCount(lead, file, 'emplois');
   const check = () => lead.get(`${file}/dossier/verification`);
   (await check()).lacks(oldFigureWords.title);
   await addFact(lead, 'lumivane-fictive', 'headcount', { date: '2026', value: '444' });

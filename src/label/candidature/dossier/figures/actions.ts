@@ -1,7 +1,6 @@
 import { sql } from 'kysely';
 import { type CitedFigure, type Figure, type Indicator, percentageFault } from '#evidence/public.ts';
 import { type Repeated, runAction } from '#journal/action.ts';
-import type { Lang, Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -11,7 +10,6 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { hidden } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
-import { territoryWords } from '#register/public.ts';
 import { labelPermissions, ownCandidature, signature } from '../../../core/permissions.ts';
 import type { CallIndicator } from '../../../model/call-content.rules.ts';
 import { mayStillChange } from '../../../model/support-window.rules.ts';
@@ -20,7 +18,7 @@ import { holdCandidature } from '../../candidatures/locks.queries.ts';
 import { type Candidature, findCandidature } from '../../candidatures/queries.ts';
 import { lockDraft } from '../draft.actions.ts';
 import { findFigureChoice, type SavedFigure } from '../draft.queries.ts';
-import { type RegisterCount, registerCount } from './counts.queries.ts';
+import { type RegisterCount, registerCount, saidCount } from './counts.queries.ts';
 import { countKinds, kindDefinitions, proposedCount } from './counts.rules.ts';
 import { countUnits, registerCountWords } from './messages.ts';
 import { evidenceSlug, figuresForFile, type OfferedFigure, otherFigures } from './queries.ts';
@@ -125,8 +123,6 @@ interface Accepted {
   readonly kind: string;
   /** The number that the person read. */
   readonly seen: string;
-  /** Also makes it the figure that the dossier presents. */
-  readonly isPresented: boolean;
   readonly once: string;
   readonly publicUrl: string;
 }
@@ -138,7 +134,7 @@ interface Accepted {
 export async function acceptCount(
   ctx: Ctx,
   viewer: Viewer,
-  { slug, indicator, kind, seen, isPresented, once, publicUrl }: Accepted,
+  { slug, indicator, kind, seen, once, publicUrl }: Accepted,
 ): Promise<Result<null, AcceptCountRefusal | Repeated>> {
   await ownCandidature(ctx, viewer, slug);
   const {
@@ -154,8 +150,7 @@ export async function acceptCount(
   if (count === null || String(count.value) !== seen) return refuse('COUNT_CHANGED');
   const at = ctx.now();
   const cited = citedIndicator(asked, at);
-  const unit = counted === proposed ? null : countUnits[counted];
-  const figure = { ...figureOf(count, cited.id, at, publicUrl), unit };
+  const figure = figureOf(count, cited, at, publicUrl);
   return runAction<null, AcceptCountRefusal>(ctx, {
     allowed: hidden(labelPermissions, 'candidature.edit'),
     once,
@@ -164,7 +159,7 @@ export async function acceptCount(
       await keepFigure(tx, viewer, at, candidatureId, {
         indicator: cited,
         figure,
-        presentedFor: isPresented ? indicator : null,
+        presentedFor: indicator,
       });
       return ok(null);
     },
@@ -252,13 +247,20 @@ export function enterFigure(
   });
 }
 
-export function figureOf(count: RegisterCount, indicatorId: string, at: Date, publicUrl: string): Figure {
+/** A count that is taken for an indicator of another name keeps its own unit. */
+export function figureOf(
+  count: RegisterCount,
+  { id: indicatorId, slug }: Indicator,
+  at: Date,
+  publicUrl: string,
+): Figure {
   const { countedOn, publisher } = registerCountWords;
   const [id, day] = [newId(at), civilDay(at)];
   const { perimeter, definition } = saidCount(count);
   return {
     ...{ id, indicatorId, perimeter, note: definition, value: count.value, precision: count.precision },
-    ...{ unit: null, text: null, unknownReason: null, replaces: null, replacedBy: null },
+    unit: count.counted === proposedCount(slug) ? null : countUnits[count.counted],
+    ...{ text: null, unknownReason: null, replaces: null, replacedBy: null },
     ...{ asOf: day, mark: 'S', standing: 'equal' },
     definition: kindDefinitions[count.counted],
     places: count.territories.map(({ code }) => code),
@@ -271,23 +273,4 @@ export function figureOf(count: RegisterCount, indicatorId: string, at: Date, pu
       ...{ url: publicUrl + count.path, published: day, note: null },
     },
   };
-}
-
-/** What was counted and where, in both languages: what a figure is never shown without. */
-function saidCount(count: RegisterCount): { readonly definition: Said; readonly perimeter: Said } {
-  const w = registerCountWords;
-  const names = count.territories.map((one) => `${one.name} (${one.code})`).join(', ');
-  const definition =
-    count.counted !== 'jobs'
-      ? w[count.counted]
-      : {
-          fr: w.jobs.fr(count.year, count.known, count.all),
-          en: w.jobs.en(count.year, count.known, count.all),
-        };
-  const place = names === '' ? w.wholeRegister : { fr: names, en: names };
-  // Every reader of a figure prints its perimeter, so what the count leaves out is said there.
-  const large = count.counted === 'jobs' ? count.largeWithoutJobs : 0;
-  const perimeterIn = (lang: Lang): string =>
-    large > 0 ? `${place[lang]}, ${territoryWords.withoutLarge[lang](large)}` : place[lang];
-  return { definition, perimeter: { fr: perimeterIn('fr'), en: perimeterIn('en') } };
 }

@@ -2,6 +2,12 @@ import assert from 'node:assert/strict';
 import { directoryBlock } from '#register/parts.tsx';
 import { lowerBoundWords } from '#register/public.ts';
 import { writeAnswer } from '../../../../../test/harness/dossier-steps.ts';
+import {
+  figureGrid,
+  figureOptions,
+  presentFigure,
+  takeCount,
+} from '../../../../../test/harness/figure-steps.ts';
 import { confirmImport, judgeList } from '../../../../../test/harness/import-steps.ts';
 import { sqlOn } from '../../../../../test/harness/other-file.ts';
 import { pdfText } from '../../../../../test/harness/pdf-text.ts';
@@ -20,7 +26,6 @@ import { findCandidature } from '../../candidatures/queries.ts';
 import { noteWords } from '../../council-note/messages.ts';
 import { oldFigureWords } from '../../filing/old-figures.messages.ts';
 import { countedBlock } from '../embeds/resolve.queries.ts';
-import { registerCountWords } from './messages.ts';
 
 const atLeast = lowerBoundWords.atLeast.fr;
 const companies =
@@ -47,7 +52,7 @@ onPeople('a dossier, its PDF and its public page give one count of jobs, as a fl
   const lead = await world.enter('mandate/territory-lead');
   const dossier = await start(lead);
   await writeAnswer(lead, dossier, 'projet', '![](block:figures)');
-  await lead.send((await lead.get(`${dossier}/dossier/chiffres/emplois`)).form(registerCountWords.accept));
+  await takeCount(lead, dossier, 'emplois');
   const noteForm = (await lead.get(`${dossier}/dossier/notes`)).form(noteWords.create);
   const note = (await lead.send(noteForm, { council: 'Armor', project: 'Un port.' }))
     .withStatus(200)
@@ -82,17 +87,14 @@ onPeople('blocks and counts are those of the candidature’s places, for any fig
   const id = String((await storedRow(world, 'label.candidature'))['id']);
   const places = `insert into label.candidature_territory values ($1, 'commune', '29019'), ($1, 'commune', '29151')`;
   await sqlOn(world, places, [id]);
-  const figure = async (key: string): Promise<SeenPage> => lead.get(`${dossier}/dossier/chiffres/${key}`);
-  assert.deepEqual(textsOn(await figure('nombre-de-start-up'), '[aria-labelledby=counted] strong'), ['2']);
-  const others = await figure('masse-critique');
-  const chosen = await lead.post(`${others.path}/registre`, {
-    kind: 'companies',
-    seen: '3',
-    present: 'yes',
-    once: 'a',
-  });
-  assert.equal(others.root.querySelectorAll('input[name=kind]').length, 4);
-  assert.match(chosen.withStatus(200).text, /3 entreprises/);
+  const grid = await figureGrid(lead, dossier);
+  assert.equal(figureOptions(grid, 'nombre-de-start-up')[0]?.value, 'count:startups:2');
+  assert.equal(
+    figureOptions(grid, 'masse-critique').filter(({ value }) => value.startsWith('count:')).length,
+    4,
+  );
+  const chosen = await presentFigure(lead, dossier, 'masse-critique', 'count:companies:3');
+  assert.match(figureOptions(chosen.withStatus(200), 'masse-critique')[0]?.text ?? '', /^3 entreprises/);
 
   const valuesOf = (block: { fr: { items: readonly { text: string }[] } } | null): string[] =>
     block?.fr.items.map((one) => one.text) ?? [];

@@ -13,7 +13,7 @@ import { fieldScreens, hiddenField } from '#kit/fields/field-form.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { dossierWords } from '../../../core/dossier.messages.ts';
+import { dossierNavWords, dossierWords } from '../../../core/dossier.messages.ts';
 import type { CallIndicator } from '../../../model/call-content.rules.ts';
 import { mayStillChange } from '../../../model/support-window.rules.ts';
 import { ownDossier } from '../../candidatures/access.page.ts';
@@ -50,21 +50,24 @@ function presentsAnother({ saved, corrected }: Entry): boolean {
   return saved?.figureId != null && saved.figureId !== corrected?.id;
 }
 
-/** /candidatures/:slug/dossier/chiffres/:key?saisie=nouveau, or `saisie=<id>` to correct one. */
+/** /candidatures/:slug/dossier/chiffres/:key, with `?saisie=<id>` to correct one. */
 export const figureEntry: ActScreens = fieldScreens({
   load,
   fields: ({ ctx }, entry) => ({
     typed: privateFigureFields({ ...entry, indicator: citedIndicator(entry.indicator, ctx.now()) }),
     present: presentsAnother(entry) ? ask.tick(dossierWords.figurePresent) : ask.fixed<boolean>(true),
   }),
-  page: ({ ctx, lang, path }, entry) => {
+  page: ({ ctx, lang }, entry) => {
     const { candidature, indicator, corrected } = entry;
     const target = { ...entry, indicator: citedIndicator(indicator, ctx.now()) };
     return {
       kicker: indicator.name[lang],
       title: (corrected ? privateFigureWords.correctFigure : dossierWords.figureNew)[lang],
       lead: `${indicator.definition[lang]} ${dossierWords.figureIsPrivate[lang]}`,
-      crumbs: [...dossierFrame(lang, candidature).crumbs, { path, label: indicator.name[lang] }],
+      crumbs: [
+        ...dossierFrame(lang, candidature).crumbs,
+        { path: `/candidatures/${candidature.slug}/dossier/chiffres`, label: dossierNavWords.figures[lang] },
+      ],
       closed: mayStillChange(candidature.state) ? null : dossierWords.closed[lang],
       hidden: { act: 'enter', replaces: corrected?.id ?? '' },
       values: { typed: privateFigureValues(target, candidature.carrier), present: !corrected },
@@ -79,5 +82,6 @@ export const figureEntry: ActScreens = fieldScreens({
     return enterFigure(ctx, viewer, candidature.id, kept, key);
   },
   refusals: { ...privateFigureRefusals, DRAFT_CLOSED: dossierWords.DRAFT_CLOSED },
-  next: (id, { path }) => `${path}?chiffre=${id}`,
+  next: (_id, _visit, { candidature, indicator }) =>
+    `/candidatures/${candidature.slug}/dossier/chiffres#chiffre-${indicator.key}`,
 });

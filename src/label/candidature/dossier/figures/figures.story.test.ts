@@ -3,6 +3,7 @@ import { privateFigureWords, privateFigureRefusals as refusals } from '#evidence
 import { observatoryWords } from '#register/observatory/dashboards/observatory/messages.ts';
 import { saveForm } from '../../../../../test/harness/actor-steps.ts';
 import { linkWith } from '../../../../../test/harness/corrections.ts';
+import { presentedFigure, presentFigure, takeCount } from '../../../../../test/harness/figure-steps.ts';
 import { fileRehearsal, rehearsalFile } from '../../../../../test/harness/filed-candidature.ts';
 import { observed } from '../../../../../test/harness/link-steps.ts';
 import { storedRow, storedRows } from '../../../../../test/harness/stored.ts';
@@ -14,20 +15,13 @@ import { findCandidature } from '../../candidatures/queries.ts';
 import { readFiling } from '../../filing/queries.ts';
 import { registerCount } from './counts.queries.ts';
 import { proposedCount } from './counts.rules.ts';
-import { registerCountWords } from './messages.ts';
 
 const pathOf = (key) => `${rehearsalFile}/dossier/chiffres/${key}`;
 const source = { sourceTitleFr: 'Enquête 2026', sourceUrl: 'https://exemple.invalid/enquete' };
 
 async function enter(team, key, answers) {
-  const form = (await team.follow(await team.get(pathOf(key)), w.figureNew)).form(
-    privateFigureWords.saveFigure,
-  );
+  const form = (await team.get(pathOf(key))).form(privateFigureWords.saveFigure);
   return team.send(form, { asOf: '2025', ...answers });
-}
-
-async function choose(team, path, answers) {
-  return team.send((await team.get(path)).form(w.save), answers);
 }
 
 /** What a submission would hold now. */
@@ -44,17 +38,17 @@ story(
   'the figure that was saved last is filed, with its unit, its remark and a source typed once',
   async (world) => {
     const team = await world.enter('mandate/territory-lead');
-    await choose(team, pathOf('evenements'), { figure: 'none', reason: 'Pas encore compté' });
+    await presentFigure(team, rehearsalFile, 'evenements', 'none', 'Pas encore compté');
     await enter(team, 'evenements', { value: '40', ...source });
     assert.equal((await figureToFile(world, 'evenements')).given.value, 40);
     await enter(team, 'evenements', { value: '41', ...source });
     const aside = await enter(team, 'evenements', { value: '12', ...source, present: false });
     const presented = (await figureToFile(world, 'evenements')).given;
     assert.equal(presented.value, 41);
-    assert.equal(aside.form(w.save).fields.figure, presented.id, 'the page ticks what is filed');
-    await choose(team, pathOf('evenements'), { figure: 'none', reason: 'À recompter' });
+    assert.equal(presentedFigure(aside, 'evenements'), presented.id, 'the grid selects what is filed');
+    await presentFigure(team, rehearsalFile, 'evenements', 'none', 'À recompter');
 
-    const entry = await team.get(`${pathOf('capital-risque')}?saisie=nouveau`);
+    const entry = await team.get(pathOf('capital-risque'));
     const offered = entry.root
       .querySelectorAll('[name=source] option')
       .filter((one) => one.text.includes('Enquête 2026'));
@@ -69,7 +63,10 @@ story(
       noteFr: 'Hors banques.',
     });
     const typed = await enter(team, 'capital-amorcage', { value: '2', sourceTitleFr: 'Erreur' });
-    await team.send((await team.get(linkWith(typed, 'saisie=0'))).form(privateFigureWords.saveFigure), known);
+    await team.send(
+      (await team.get(linkWith(typed, 'capital-amorcage?saisie='))).form(privateFigureWords.saveFigure),
+      known,
+    );
 
     await fileRehearsal(world);
     const { content } = (await storedRows(world, 'label.deposit')).find((one) =>
@@ -112,23 +109,21 @@ story('a share above 100 % is refused, and another percentage is asked about', a
   const figures = await storedRows(world, 'evidence.figure', { value: 150, as_of: '2025' });
   assert.equal(figures.length, 2);
 
-  const asShare = { figure: figures[0].id, version: '1' };
-  const chosen = await team.post(pathOf('evenements-internationaux'), asShare);
-  assert.deepEqual(chosen.refusals(refusals), { figure: 'SHARE_OUT_OF_RANGE' });
+  const chosen = await presentFigure(team, rehearsalFile, 'evenements-internationaux', figures[0].id);
+  assert.deepEqual(chosen.refusals(refusals), { 'figure-evenements-internationaux': 'SHARE_OUT_OF_RANGE' });
 
-  await choose(team, `${pathOf('evenements')}?autres=oui`, { figure: figures[0].id });
+  await presentFigure(team, rehearsalFile, 'evenements', figures[0].id);
   await team.post(`/chiffres/gestion/valeurs/${figures[0].id}/retrait`, { reason: 'Erreur' });
   assert.deepEqual(await figureToFile(world, 'evenements'), { blank: '' }, 'a withdrawn figure is not filed');
-  assert.ok(linkWith(await team.get(`${rehearsalFile}/dossier/verification`), 'chiffres/evenements'));
+  assert.ok(linkWith(await team.get(`${rehearsalFile}/dossier/verification`), '#chiffre-evenements'));
 });
 
 story('a count taken from the directory replaces a blank', async (world) => {
   const lead = await territoryLead(world, 'Iroise', 'iroise@example.org');
   const file = await openDraft(lead, 'Iroise', '29019');
-  const path = `${file}/dossier/chiffres/entreprises`;
   await saveForm(lead, '/acteurs/nouveau', { name: 'Algolab', commune: 'Brest', kind: 'sme' });
-  await choose(lead, path, { figure: 'none', reason: 'Pas encore compté' });
-  await lead.send((await lead.get(path)).form(registerCountWords.accept));
+  await presentFigure(lead, file, 'entreprises', 'none', 'Pas encore compté');
+  await takeCount(lead, file, 'entreprises');
   assert.equal((await figureToFile(world, 'entreprises', file)).given.value, 1);
   assert.equal(
     (await storedRow(world, 'label.figure_choice', { indicator: 'entreprises', version: 2 })).blank_reason,

@@ -6,14 +6,16 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Choice } from '#kit/forms/fields.tsx';
 import type { Drawing, Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
+import { Cited } from '../../../core/citation.component.tsx';
 import { dossierWords } from '../../../core/dossier.messages.ts';
 import { WaiverNote } from '../../candidatures/waiver.component.tsx';
 import { reasonMax } from '../answers/rules.ts';
-import type { RegisterCount } from './counts.queries.ts';
+import { type RegisterCount, saidCount } from './counts.queries.ts';
+import { proposedCount } from './counts.rules.ts';
 import { countText, FigureProof, figureText, saidFigure } from './figure.component.tsx';
 import type { FigureRow } from './grid.queries.ts';
-import { gridWords, registerCountWords } from './messages.ts';
-import type { OfferedFigure } from './queries.ts';
+import { countUnits, gridWords, registerCountWords } from './messages.ts';
+import { evidenceSlug, type OfferedFigure } from './queries.ts';
 
 export type Cell = 'figure' | 'value' | 'date' | 'source' | 'reason';
 
@@ -22,8 +24,8 @@ export function cellName({ indicator }: FigureRow, cell: Cell): string {
 }
 
 /** It holds the number that the person read, which the directory may no longer give. */
-export function countOption({ value }: RegisterCount): string {
-  return `count:${value}`;
+export function countOption({ counted, value }: RegisterCount): string {
+  return `count:${counted}:${value}`;
 }
 
 function presented({ offered, saved }: FigureRow): OfferedFigure | undefined {
@@ -38,30 +40,39 @@ export function savedCells(row: FigureRow): Record<string, string> {
   };
 }
 
-function offers({ indicator, offered, count }: FigureRow, lang: Lang): Choice[] {
+/** What is known for this indicator comes first. */
+function offers({ indicator, offered, count, otherCounts, others }: FigureRow, lang: Lang): Choice[] {
   const line = (...parts: (string | false | null | undefined)[]): string => parts.filter(Boolean).join(' · ');
   const w = inLang(registerCountWords, lang);
-  const known = offered.map((one) => ({
+  const known = (one: OfferedFigure): Choice => ({
     value: one.id,
     label: line(
+      one.recordedAs?.[lang],
       figureText(saidFigure(one), lang),
       one.perimeter[lang],
       one.source?.publisher,
       one.asOf && formatPartialDate(one.asOf, lang),
     ),
-  }));
-  if (!count) return known;
-  const label = line(
-    countText(count, indicator.unit, lang),
-    count.counted === 'jobs' && w.coverage(count.known, count.all),
-    w.title,
-  );
-  return [{ value: countOption(count), label }, ...known];
+  });
+  const counted = (one: RegisterCount): Choice => ({
+    value: countOption(one),
+    label: line(
+      countText(one, one === count ? indicator.unit : countUnits[one.counted], lang),
+      one.counted === 'jobs' && w.coverage(one.known, one.all),
+      one === count ? w.title : w.other,
+    ),
+  });
+  return [
+    ...(count ? [counted(count)] : []),
+    ...offered.map(known),
+    { value: 'none', label: dossierWords.figureNone[lang] },
+    ...otherCounts.map(counted),
+    ...others.map(known),
+  ];
 }
 
 function cells(row: FigureRow, lang: Lang): Question[] {
   const w = inLang(dossierWords, lang);
-  const choices = offers(row, lang);
   const unit = row.indicator.unit[lang];
   return [
     {
@@ -69,7 +80,7 @@ function cells(row: FigureRow, lang: Lang): Question[] {
       name: cellName(row, 'figure'),
       label: w.figureChoose,
       prompt: w.figureNew,
-      choices: [...choices, { value: 'none', label: w.figureNone }],
+      choices: offers(row, lang),
     },
     {
       kind: 'text',
@@ -100,10 +111,41 @@ export function rowQuestion(visit: Visit, path: string, row: FigureRow): Questio
 
 interface RowProps extends Pick<Drawing, 'ask'> {
   readonly visit: Visit;
-  /** The indicator's own page. */
+  /** The whole form of a typed figure. */
   readonly path: string;
   readonly row: FigureRow;
   readonly fields: readonly Question[];
+}
+
+function Help({ visit, path, row: { indicator, count } }: Pick<RowProps, 'visit' | 'path' | 'row'>): VNode {
+  const { lang, href } = visit;
+  const w = inLang(registerCountWords, lang);
+  const proposed = proposedCount(evidenceSlug(indicator));
+  const said = count && saidCount(count);
+  const name = <span class="visually-hidden">, {indicator.name[lang]}</span>;
+  return (
+    <div class="teamwork-line">
+      <a href={href(path)}>
+        {gridWords.otherSource[lang]}
+        {name}
+      </a>
+      <details>
+        <summary>
+          {gridWords.definition[lang]}
+          {name}
+        </summary>
+        <p>{indicator.definition[lang]}</p>
+        <Cited visit={visit} sources={indicator.sources} />
+        {count && said && (
+          <p>
+            {w.title}. {said.definition[lang]} {w.perimeter} {said.perimeter[lang]}.{' '}
+            <a href={href(count.path)}>{w.see}</a>
+          </p>
+        )}
+        {!count && proposed && <p>{proposed === 'research' ? w.noResearch : w.nothing}</p>}
+      </details>
+    </div>
+  );
 }
 
 function Row({ visit, path, row, fields, ask }: RowProps): VNode {
@@ -117,7 +159,7 @@ function Row({ visit, path, row, fields, ask }: RowProps): VNode {
   return (
     <fieldset class="figure-row" id={`chiffre-${indicator.key}`}>
       <legend>
-        <a href={href(path)}>{indicator.name[lang]}</a>
+        {indicator.name[lang]}
         {!saved && offer && <span class="muted">{gridWords.offers[lang](offer, others.length)}</span>}
       </legend>
       {fields.map(ask)}
@@ -131,6 +173,7 @@ function Row({ visit, path, row, fields, ask }: RowProps): VNode {
       )}
       {saved?.figureId && !figure && <p class="field-error">{dossierWords.figureReplaced[lang]}</p>}
       {waiver && <WaiverNote visit={visit} waiver={waiver} />}
+      <Help visit={visit} path={path} row={row} />
     </fieldset>
   );
 }

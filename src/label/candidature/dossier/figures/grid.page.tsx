@@ -69,7 +69,7 @@ function readChosen(
   row: FigureRow,
   { figure: chosen, reason: blankReason }: Cells,
 ): RowReading {
-  const { indicator, offered, count, saved } = row;
+  const { indicator, offered, others, otherCounts, saved } = row;
   const { key } = indicator;
   const fault = (cell: Cell, code: string): RowReading => refuse({ field: cellName(row, cell), code });
   if (chosen === 'none') {
@@ -78,13 +78,14 @@ function readChosen(
     return ok(blankReason === saved?.blankReason ? null : { key, kind: 'chosen', choice: { blankReason } });
   }
   if (chosen.startsWith('count:')) {
-    if (!count || chosen !== countOption(count)) return fault('figure', 'COUNT_CHANGED');
+    const count = [row.count, ...otherCounts].find((one) => one && countOption(one) === chosen);
+    if (!count) return fault('figure', 'COUNT_CHANGED');
     const cited = citedIndicator(indicator, ctx.now());
-    const figure = figureOf(count, cited.id, ctx.now(), site.publicUrl);
+    const figure = figureOf(count, cited, ctx.now(), site.publicUrl);
     return ok({ key, kind: 'counted', cited: { indicator: cited, figure } });
   }
   if (chosen === saved?.figureId) return ok(null);
-  const figure = offered.find(({ id }) => id === chosen);
+  const figure = [...offered, ...others].find(({ id }) => id === chosen);
   if (!figure) return fault('figure', 'FIGURE_NOT_OFFERED');
   if (figure.value !== null && percentageFault(indicator, figure.value, figure.unit) === 'SHARE_OUT_OF_RANGE')
     return fault('figure', 'SHARE_OUT_OF_RANGE');

@@ -54,7 +54,7 @@ story('one form chooses, counts, types and leaves blank, or stores nothing', asy
   const answers = { 'reason-capital-risque': 'Non publié', 'value-evenements-internationaux': '15 %' };
   await team.send(form, answers);
   assert.partialDeepStrictEqual(await toFile(world), {
-    entreprises: { given: { value: Number(count.slice('count:'.length)) } },
+    entreprises: { given: { value: Number(count.split(':').at(-1)) } },
     emplois: { given: { value: 30000 } },
     evenements: { given: { value: 1200, asOf: '2025-03' } },
     'evenements-internationaux': { given: { value: 15 } },

@@ -21,8 +21,7 @@ export const registerCountWords = {
     fr: `${territoryWords.companiesDefinition.fr} Seules celles de type « Start-up » sont comptées.`,
     en: `${territoryWords.companiesDefinition.en} Only those of the type “Startup” are counted.`,
   },
-  others: { fr: 'Autres chiffres de l’annuaire', en: 'Other figures from the directory' },
-  othersCaption: { fr: 'Valeurs et périmètres', en: 'Values and areas' },
+  other: { fr: 'Autre chiffre de l’annuaire', en: 'Another figure from the directory' },
   research: {
     fr: 'Entreprises en activité du territoire qui ont un lien public « Issu de » vers un laboratoire, une université ou une école. Ce chiffre est un minimum.',
     en: 'The territory’s active companies with a public “Spun off from” link to a laboratory, a university or a school. This figure is a minimum.',
@@ -40,48 +39,28 @@ export const registerCountWords = {
   wholeRegister: { fr: 'tout l’annuaire', en: 'the whole directory' },
   perimeter: { fr: 'Périmètre :', en: 'Scope:' },
   see: { fr: 'Voir les organisations prises en compte', en: 'See the organisations included' },
-  accept: { fr: 'Utiliser ce chiffre', en: 'Use this figure' },
-  action: { fr: 'Action', en: 'Action' },
-  useCount: { fr: 'Choisir', en: 'Choose' },
-  own: { fr: 'Donner votre propre chiffre', en: 'Give your own figure' },
   coverage: {
     fr: (known: number, all: number) => `pour ${counted(known, 'fr', 'entreprise')} sur ${all}`,
     en: (known: number, all: number) => `for ${known} of ${counted(all, 'en', 'company', 'companies')}`,
   },
-  how: { fr: 'Comment il est compté', en: 'How it is calculated' },
-  definitionSource: { fr: 'Source de la définition', en: 'Source of the definition' },
   value: { fr: 'Valeur', en: 'Value' },
-  source: { fr: 'Source', en: 'Source' },
-  unit: {
-    fr: (unit: string) => `Le nombre seul. Unité : ${unit}.`,
-    en: (unit: string) => `The number alone. Unit: ${unit}.`,
-  },
-  sourceHint: {
-    fr: (author: string) =>
-      `Un document de ${author}, sur son territoire. Sinon, choisissez « Saisir un chiffre ».`,
-    en: (author: string) =>
-      `A document by ${author}, about its territory. Otherwise, choose “Enter a figure”.`,
-  },
-  useTyped: { fr: 'Utiliser le chiffre saisi', en: 'Use the figure entered' },
-  presentMeans: {
-    fr: 'Votre dossier présentera ce chiffre, avec son périmètre et sa date. Il ne sera pas publié.',
-    en: 'Your application will present this figure, with its scope and date. It will not be published.',
-  },
   publisher: { fr: 'Annuaire', en: 'Register of organisations' },
 } as const;
 
 export const gridWords = {
   lead: {
     fr: (author: string) =>
-      `Choisissez un chiffre connu, ou saisissez-le d’après un document de ${author} sur son territoire. Le nom d’un indicateur mène à sa définition, et permet une autre source ou un autre périmètre.`,
+      `Choisissez un chiffre connu, ou saisissez-le d’après un document de ${author} sur son territoire.`,
     en: (author: string) =>
-      `Choose a known figure, or enter one from a document by ${author} about its territory. An indicator’s name leads to its definition, and lets you give another source or scope.`,
+      `Choose a known figure, or enter one from a document by ${author} about its territory.`,
   },
   offers: {
     fr: (first: string, others: number) =>
       `Dans la liste : ${first}${others > 0 ? `, et ${counted(others, 'fr', 'autre')}` : ''}`,
     en: (first: string, others: number) => `In the list: ${first}${others > 0 ? `, and ${others} more` : ''}`,
   },
+  definition: { fr: 'Définition', en: 'Definition' },
+  otherSource: { fr: 'Saisir avec une autre source', en: 'Enter with another source' },
   save: { fr: 'Enregistrer les chiffres', en: 'Save the figures' },
 } as const;
 

@@ -126,10 +126,18 @@ export async function otherFigures(
   organisationId: string,
   indicator: CallIndicator,
 ): Promise<OfferedFigure[]> {
+  const hasRivals = (await rivalFigures(ctx, organisationId, indicator)).length > 0;
+  return hasRivals ? [] : territoryFigures(ctx, organisationId);
+}
+
+export async function territoryFigures(
+  ctx: Reading,
+  organisationId: string,
+): Promise<(OfferedFigure & { readonly slug: string })[]> {
   const territory = await findScope(ctx, 'territory', organisationId);
-  if (!territory || (await rivalFigures(ctx, organisationId, indicator)).length > 0) return [];
+  if (!territory) return [];
   return (await allFigures({ ...ctx, territory })).flatMap((one) =>
-    offered(one).map((figure) => ({ ...figure, recordedAs: one.indicator.name })),
+    offered(one).map((figure) => ({ ...figure, recordedAs: one.indicator.name, slug: one.indicator.slug })),
   );
 }
 

@@ -41,7 +41,6 @@ export const figureUpdate = fieldForm({
           indicator,
           kind,
           seen: count,
-          isPresented: true,
           once: key,
           publicUrl: site.publicUrl,
         });

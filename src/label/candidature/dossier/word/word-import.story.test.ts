@@ -35,7 +35,7 @@ async function dossierOf(world) {
 }
 
 async function upload(writer, bytes, name = 'dossier.docx') {
-  const page = await writer.follow(await writer.get(`${file}/dossier`), dossierNavWords.word);
+  const page = await writer.follow(await writer.get(`${file}/dossier/pieces`), dossierNavWords.word);
   return writer.send(page.form(w.upload), { files: new File([bytes], name) });
 }
 
