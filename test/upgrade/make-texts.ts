@@ -118,7 +118,9 @@ async function fileVersion(candidature: string): Promise<string> {
 /** Files a version with `barText` in one answer, then types it in another. */
 async function writeBars(): Promise<WrittenDossier> {
   const candidature = await candidaturePath(world);
-  const links = (await lead.get(`${candidature}/dossier`)).body.matchAll(/\/dossier\/questions\/([\w-]+)/g);
+  const links = (await lead.get(`${candidature}/dossier/lecture`)).body.matchAll(
+    /\/dossier\/questions\/([\w-]+)/g,
+  );
   const keys = [...new Set([...links].map(([, key = '']) => key))];
   const questions = keys.filter((key) => !steps.some((one) => one.question === key)).slice(0, 2);
   const answer = (rank: number): Promise<unknown> =>
