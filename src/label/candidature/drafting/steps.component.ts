@@ -2,7 +2,14 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { valueText } from '#kit/blocks/value.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { directorySize, findingsPath, hasListed, keptFindings, sentenceOf } from '#register/public.ts';
+import {
+  directorySize,
+  findingsPath,
+  hasListed,
+  isWeakness,
+  keptFindings,
+  sentenceOf,
+} from '#register/public.ts';
 import { dossierWords } from '../../core/dossier.messages.ts';
 import type { Plan } from '../../model/plan.rules.ts';
 import type { Candidature } from '../candidatures/queries.ts';
@@ -48,13 +55,14 @@ async function territoryStep(
     const action = { path: importListPath, label: w.importList };
     return { key, tone: 'todo', status: w.notBegun, lines: [w.aboutTerritory], action, left: action };
   }
-  const kept = await keptFindings(directory);
+  const kept = await keptFindings(directory, 'dossier');
   const named = champions?.block?.fr.items.length ?? 0;
   const left =
     kept.length === 0
       ? { path: findingsPath, label: w.chooseFindings }
       : champions !== null && named === 0 && { path: `${selectionsPath}/classement`, label: w.nameChampions };
-  const [first] = kept;
+  const strengths = kept.filter((one) => !isWeakness(one));
+  const [first] = strengths;
   return {
     key,
     tone: left ? 'warning' : 'success',
@@ -62,7 +70,7 @@ async function territoryStep(
     figure: w.organisations(await directorySize(directory)),
     lines: [
       first ? [`${sentenceOf(first, lang)}.`, first.caveat?.[lang]].join(' ') : w.aboutFindings,
-      first && w.kept(kept.length),
+      kept.length > 0 && w.kept(strengths.length, kept.length - strengths.length),
       champions && named > 0 && { path: champions.path, label: w.champions(named) },
     ],
     action: left || { path: findingsPath, label: w.seeFindings },

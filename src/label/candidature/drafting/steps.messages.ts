@@ -23,8 +23,10 @@ export const stepWords = {
     en: (count: number) => counted(count, 'en', 'organisation'),
   },
   kept: {
-    fr: (count: number) => counted(count, 'fr', 'constat retenu', 'constats retenus'),
-    en: (count: number) => `${counted(count, 'en', 'finding')} chosen`,
+    fr: (strengths: number, weaknesses: number) =>
+      `${counted(strengths, 'fr', 'atout')} et ${counted(weaknesses, 'fr', 'faiblesse')}`,
+    en: (strengths: number, weaknesses: number) =>
+      `${counted(strengths, 'en', 'strength')} and ${counted(weaknesses, 'en', 'weakness', 'weaknesses')}`,
   },
   champions: {
     fr: (count: number) => counted(count, 'fr', 'champion'),
