@@ -4,10 +4,10 @@ import { valueText } from '#kit/blocks/value.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import {
   directorySize,
+  type Finding,
   findingsPath,
   hasListed,
   isWeakness,
-  keptFindings,
   sentenceOf,
 } from '#register/public.ts';
 import { dossierWords } from '../../core/dossier.messages.ts';
@@ -17,6 +17,7 @@ import { notePath } from '../council-note/rules.ts';
 import { directoryReader } from '../dossier/figures/counts.queries.ts';
 import { lettersPath } from '../letters/paths.rules.ts';
 import { planRemarks } from '../plan/check.rules.ts';
+import { planFindings } from '../plan/findings.queries.ts';
 import { planPath } from '../plan/paths.rules.ts';
 import { planSums } from '../plan/sums.rules.ts';
 import type { DraftProgress } from './progress.queries.ts';
@@ -46,6 +47,7 @@ async function territoryStep(
   { ctx, lang }: Visit,
   { id }: Candidature,
   { champions }: DraftProgress,
+  kept: readonly Finding[],
 ): Promise<Step | null> {
   const w = inLang(stepWords, lang);
   const directory = await directoryReader({ ...ctx, seesTeamOnly: false }, id);
@@ -55,7 +57,6 @@ async function territoryStep(
     const action = { path: importListPath, label: w.importList };
     return { key, tone: 'todo', status: w.notBegun, lines: [w.aboutTerritory], action, left: action };
   }
-  const kept = await keptFindings(directory, 'dossier');
   const named = champions?.block?.fr.items.length ?? 0;
   const left =
     kept.length === 0
@@ -78,7 +79,7 @@ async function territoryStep(
   };
 }
 
-function planStep({ lang }: Visit, { slug }: Candidature, plan: Plan): Step {
+function planStep({ lang }: Visit, { slug }: Candidature, plan: Plan, kept: readonly Finding[]): Step {
   const w = inLang(stepWords, lang);
   const [key, path] = ['plan', planPath(slug)] as const;
   if (plan.actions.length === 0) {
@@ -87,7 +88,7 @@ function planStep({ lang }: Visit, { slug }: Candidature, plan: Plan): Step {
     return { key, tone: 'todo', status: w.notBegun, lines, action, left: action };
   }
   const { costs, gap } = planSums(plan);
-  const remarks = planRemarks(plan);
+  const remarks = planRemarks(plan, kept);
   const isShort = (gap.amount ?? 0) > 0;
   const isUnbalanced = isShort || remarks.some(({ kind }) => kind === 'gap');
   // Letters and votes are the next step's.
@@ -154,9 +155,10 @@ export async function readSteps(
 ): Promise<Step[]> {
   const answers = answersStep(visit, candidature, progress);
   if (visit.viewer.acting?.role === 'territory_writer') return [answers];
+  const kept = await planFindings(visit.ctx, candidature.id);
   return [
-    await territoryStep(visit, candidature, progress),
-    planStep(visit, candidature, progress.plan),
+    await territoryStep(visit, candidature, progress, kept),
+    planStep(visit, candidature, progress.plan, kept),
     supportStep(visit, candidature, progress),
     answers,
   ].filter((one) => one !== null);
