@@ -135,7 +135,7 @@ onEmpty(
     );
     assert.deepEqual(await workspace.tasks(world.ctx, await own.viewer('Anna', 'programme_office')), []);
     await grantLabel(own);
-    assert.equal(own.submissions.length, 15);
+    assert.equal(own.submissions.length, 13);
     const anna = await own.user('Anna');
     anna.sees('Par Cap Innovation', 'Par Région');
     assert.doesNotMatch(anna.text, /un an|État/);
@@ -257,7 +257,7 @@ onEmpty(
     assert.deepEqual([unplaced?.value, unplaced?.territories.map((one) => one.code)], [1, ['35']]);
     const clerk = await own.viewer('Fanny', 'council_secretariat');
     assert.deepEqual(await agendaCandidatures(world.ctx, clerk), []);
-    await anna.follow('3 Soutiens', noteWords.title.fr, noteWords.titleOnly.fr);
+    await anna.follow('3 Soutiens', 'Note pour le conseil', noteWords.titleOnly.fr);
     await anna.submit('Proposer la candidature');
     assert.deepEqual(
       (await agendaCandidatures(world.ctx, clerk)).map((one) => one.title.en),

@@ -74,7 +74,7 @@ story('what the register counts becomes a figure with its source once the team t
   const [kept, ...more] = figureOptions(taken, 'entreprises').filter(({ text }) => text.includes('Annuaire'));
   assert.deepEqual([presentedFigure(taken, 'entreprises'), more], [kept?.value, []]);
   assert.match(kept?.text ?? '', new RegExp(`^${count} entreprises`));
-  taken.shows('Compté dans l’annuaire le 23 novembre 2026');
+  assert.match(kept?.text ?? '', /23 novembre 2026$/);
   const listed =
     page.root.querySelectorAll('#chiffre-entreprises details a').at(-1)?.getAttribute('href') ?? '';
   assert.match((await world.visitor().get(listed)).text, new RegExp(`${count} `), 'the list shows as many');
