@@ -12,6 +12,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { MandateWorkspace, Task, Tool, WorkspaceMenu, WorkspaceSource } from '#kit/http/workspace.ts';
 import type { Live } from '#kit/live/live.ts';
 import type { Log } from '#kit/ui/handle.ts';
+import { isTerritoryPage, stepParameter } from '#label/public.ts';
 import { type MenuPage, menuAt, menuPagesOf, waitingCounts } from '#people/workspace/menu.rules.ts';
 import { readTasks, readTools, sources, type UnderMandate, underMandate } from './workspace.ts';
 
@@ -67,7 +68,11 @@ export function createMenuReader(read: Pick<Ctx, 'db'>, log: Log): MenuReader {
         log({ level: 'error', part: 'menu', error: error instanceof Error ? error.stack : String(error) });
         return [];
       }));
-    const place = { path: visit.path, scope: territory ?? council, isPublic };
+    const step = isTerritoryPage(route.path) && visit.url.searchParams.get(stepParameter);
+    // A page of the first step is under its candidature's entry.
+    const place = step
+      ? { path: `/candidatures/${step}/dossier${visit.path}`, scope: undefined, isPublic: false }
+      : { path: visit.path, scope: territory ?? council, isPublic };
     const usable = pages.filter((one) => visit.site.mail !== 'none' || one.kind !== 'tab' || !one.needsMail);
     return menuAt(usable, place) ?? undefined;
   };

@@ -21,6 +21,7 @@ export { leadersBlock } from './candidature/dossier/embeds/champions.queries.ts'
 export { evidenceSlug } from './candidature/dossier/figures/queries.ts';
 export { closingLabelDrafts } from './candidature/drafting/closing-drafts.queries.ts';
 export { applicationStartPath } from './candidature/drafting/drafts.queries.ts';
+export { isTerritoryPage, stepParameter } from './candidature/drafting/steps.rules.ts';
 export { unclaimedTerritories } from './candidature/sign-up/queries.ts';
 export { publicSlideNames } from './candidature/slides/queries.ts';
 export { agendaCandidatures } from './candidature/team/council-request.queries.ts';

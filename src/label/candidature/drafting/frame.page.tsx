@@ -65,8 +65,7 @@ async function framed(asked: Visit, slug: string | null | undefined): Promise<Vi
     ),
     opens: (crumb: string): boolean => opensPage(visit, crumb),
   };
-  const menu = site.menu && isTerritoryPage(path) ? { ...site.menu, isListed: false } : site.menu;
-  return { ...visit, site: { ...site, menu, record } };
+  return { ...visit, site: { ...site, record } };
 }
 
 async function stepBar(

@@ -24,9 +24,11 @@ export const stepWords = {
   },
   kept: {
     fr: (strengths: number, weaknesses: number) =>
-      `${counted(strengths, 'fr', 'atout')} et ${counted(weaknesses, 'fr', 'faiblesse')}`,
+      counted(strengths, 'fr', 'atout') +
+      (weaknesses > 0 ? ` et ${counted(weaknesses, 'fr', 'faiblesse')}` : ''),
     en: (strengths: number, weaknesses: number) =>
-      `${counted(strengths, 'en', 'strength')} and ${counted(weaknesses, 'en', 'weakness', 'weaknesses')}`,
+      counted(strengths, 'en', 'strength') +
+      (weaknesses > 0 ? ` and ${counted(weaknesses, 'en', 'weakness', 'weaknesses')}` : ''),
   },
   champions: {
     fr: (count: number) => counted(count, 'fr', 'champion'),
