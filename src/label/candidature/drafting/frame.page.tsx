@@ -1,19 +1,17 @@
 import type { VNode } from 'preact';
 import { hasClosed } from '#intake/public.ts';
 import { offered } from '#kit/context/areas.ts';
-import { scopedPath } from '#kit/context/scope.ts';
 import { may } from '#kit/context/viewer.ts';
 import { backgroundHeader } from '#kit/http/background-header.ts';
 import type { Route } from '#kit/http/route.ts';
 import type { RecordTab, Visit } from '#kit/http/visit.ts';
 import { labelPermissions } from '../../core/permissions.ts';
 import { draftDeadline } from '../candidatures/deadline.queries.ts';
-import { isTeamRole } from '../candidatures/membership.queries.ts';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
 import { votedNotice } from '../council-note/awaited.component.tsx';
 import { draftingWords } from './messages.ts';
-import { isTerritoryPage, stepParameter, withStepParameter } from './steps.rules.ts';
-import { dossierLinks, opensPage } from './tabs.component.tsx';
+import { isTerritoryPage, stepParameter } from './steps.rules.ts';
+import { dossierLinks, inCandidature, opensPage } from './tabs.component.tsx';
 
 const dossierPages = /^\/candidatures\/:slug\/(dossier|depots?|decision|externe|suivi)(\/[^.]*)?$/;
 
@@ -30,18 +28,6 @@ export function withFirstStep(route: Route): Route {
     ...route,
     screen: async (visit) => route.screen(await framed(visit, visit.url.searchParams.get(stepParameter))),
   };
-}
-
-/** Links, forms and redirects to a page of the first step name the candidature, and so keep its steps. */
-export function inCandidature(visit: Visit, { slug, organisationId }: Candidature): Visit {
-  const { acting, mandates } = visit.viewer;
-  const isOnlyTeam = mandates.every((one) => !isTeamRole(one.role) || one.organisationId === organisationId);
-  const scope = { slug: acting?.organisationSlug ?? '', main: isOnlyTeam };
-  const href = (path: string): string =>
-    isTerritoryPage(path)
-      ? withStepParameter(visit.href(scopedPath('territory', scope, path)), slug)
-      : visit.href(path);
-  return { ...visit, href };
 }
 
 async function framed(asked: Visit, slug: string | null | undefined): Promise<Visit> {

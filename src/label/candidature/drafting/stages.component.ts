@@ -10,11 +10,11 @@ import { deskStages, recordedSteps } from '../candidatures/desk.component.tsx';
 import { type ExternalRecord, externalCall } from '../candidatures/external.queries.ts';
 import type { FileNow } from '../candidatures/progress.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
-import { inCandidature } from './frame.page.tsx';
 import { stageWords } from './messages.ts';
 import { draftProgress } from './progress.queries.ts';
 import { firstLeft, readSteps } from './steps.component.ts';
 import type { StepKey } from './steps.rules.ts';
+import { inCandidature } from './tabs.component.tsx';
 
 const stageStates = { todo: 'to-come', warning: 'current', error: 'current', success: 'done' } as const;
 

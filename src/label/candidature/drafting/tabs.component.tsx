@@ -1,10 +1,18 @@
+import { scopedPath } from '#kit/context/scope.ts';
 import type { RecordTab, Visit } from '#kit/http/visit.ts';
 import { findingsPath } from '#register/public.ts';
 import { dossierNavWords } from '../../core/dossier.messages.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
+import { isTeamRole } from '../candidatures/membership.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { isWriterPage } from '../candidatures/writer-pages.rules.ts';
-import { importListPath, type StepKey, selectionsPath } from './steps.rules.ts';
+import {
+  importListPath,
+  isTerritoryPage,
+  type StepKey,
+  selectionsPath,
+  withStepParameter,
+} from './steps.rules.ts';
 
 type Name = keyof typeof dossierNavWords;
 type Tab = StepKey | 'overview';
@@ -122,4 +130,16 @@ export function dossierLinks(visit: Visit, candidature: Candidature): DossierLin
     tabs,
     pages: own.map(({ name, path }) => ({ path, label: label(name), current: name === open?.name })),
   };
+}
+
+/** Links, forms and redirects to a page of the first step name the candidature, and so keep its steps. */
+export function inCandidature(visit: Visit, { slug, organisationId }: Candidature): Visit {
+  const { acting, mandates } = visit.viewer;
+  const isOnlyTeam = mandates.every((one) => !isTeamRole(one.role) || one.organisationId === organisationId);
+  const scope = { slug: acting?.organisationSlug ?? '', main: isOnlyTeam };
+  const href = (path: string): string =>
+    isTerritoryPage(path)
+      ? withStepParameter(visit.href(scopedPath('territory', scope, path)), slug)
+      : visit.href(path);
+  return { ...visit, href };
 }

@@ -13,7 +13,7 @@ export const teamPageWords = {
   },
   talk: { fr: 'La présentation', en: 'The talk' },
   aboutTalk: {
-    fr: 'Les diapositives, pour le conseil ou le jury',
+    fr: 'Les diapositives, pour le conseil ou le comité',
     en: 'The slides, for the council or the committee',
   },
   note: { fr: 'La note et la délibération', en: 'The note and the resolution' },

@@ -18,9 +18,9 @@ import { holdCandidature } from '../../candidatures/locks.queries.ts';
 import { type Candidature, findCandidature } from '../../candidatures/queries.ts';
 import { lockDraft } from '../draft.actions.ts';
 import { findFigureChoice, type SavedFigure } from '../draft.queries.ts';
-import { type RegisterCount, registerCount, saidCount } from './counts.queries.ts';
+import { type RegisterCount, registerCount } from './counts.queries.ts';
 import { countKinds, kindDefinitions, proposedCount } from './counts.rules.ts';
-import { countUnits, registerCountWords } from './messages.ts';
+import { countUnits, registerCountWords, saidCount } from './messages.ts';
 import { evidenceSlug, figuresForFile, type OfferedFigure, otherFigures } from './queries.ts';
 
 /** A figure of evidence, or a blank with its reason: never both, never neither (constraint `figure_or_reason`). */

@@ -1,7 +1,6 @@
 // What a territory's directory counts for one candidature, in that candidature's places.
 import { sql } from 'kysely';
 import type { CitedFigure } from '#evidence/public.ts';
-import type { Lang, Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type Scope, scopedPath } from '#kit/context/scope.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -17,11 +16,9 @@ import {
   type NamedTerritory,
   observatoryPath,
   readObservatory,
-  territoryWords,
 } from '#register/public.ts';
 import { findAim } from '../../candidatures/queries.ts';
 import type { CountKind } from './counts.rules.ts';
-import { registerCountWords } from './messages.ts';
 
 type Reading = Pick<Ctx, 'db' | 'now'>;
 export type InDirectory = { readonly territory: Scope; readonly places?: readonly string[] | undefined };
@@ -112,23 +109,4 @@ export async function presentedOwnFigures(
     select content from label.figure_choice as choice join label.counted_figure as counted on counted.id = choice.figure_id
     where choice.candidature_id = ${candidatureId} order by counted.at desc, counted.id`.execute(ctx.db);
   return rows.map((row) => row.content);
-}
-
-/** What was counted and where, in both languages: what a figure is never shown without. */
-export function saidCount(count: RegisterCount): { readonly definition: Said; readonly perimeter: Said } {
-  const w = registerCountWords;
-  const names = count.territories.map((one) => `${one.name} (${one.code})`).join(', ');
-  const definition =
-    count.counted !== 'jobs'
-      ? w[count.counted]
-      : {
-          fr: w.jobs.fr(count.year, count.known, count.all),
-          en: w.jobs.en(count.year, count.known, count.all),
-        };
-  const place = names === '' ? w.wholeRegister : { fr: names, en: names };
-  // Every reader of a figure prints its perimeter, so what the count leaves out is said there.
-  const large = count.counted === 'jobs' ? count.largeWithoutJobs : 0;
-  const perimeterIn = (lang: Lang): string =>
-    large > 0 ? `${place[lang]}, ${territoryWords.withoutLarge[lang](large)}` : place[lang];
-  return { definition, perimeter: { fr: perimeterIn('fr'), en: perimeterIn('en') } };
 }

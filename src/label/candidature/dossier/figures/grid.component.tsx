@@ -10,11 +10,11 @@ import { Cited } from '../../../core/citation.component.tsx';
 import { dossierWords } from '../../../core/dossier.messages.ts';
 import { WaiverNote } from '../../candidatures/waiver.component.tsx';
 import { reasonMax } from '../answers/rules.ts';
-import { type RegisterCount, saidCount } from './counts.queries.ts';
+import type { RegisterCount } from './counts.queries.ts';
 import { proposedCount } from './counts.rules.ts';
 import { countText, FigureProof, figureText, saidFigure } from './figure.component.tsx';
 import type { FigureRow } from './grid.queries.ts';
-import { countUnits, gridWords, registerCountWords } from './messages.ts';
+import { countUnits, gridWords, registerCountWords, saidCount } from './messages.ts';
 import { evidenceSlug, type OfferedFigure } from './queries.ts';
 
 export type Cell = 'figure' | 'value' | 'date' | 'source' | 'reason';

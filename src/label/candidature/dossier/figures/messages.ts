@@ -1,5 +1,7 @@
 import { counted } from '#kit/base/grammar.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
 import { territoryWords } from '#register/public.ts';
+import type { RegisterCount } from './counts.queries.ts';
 
 /** What the register counts by itself, proposed as a figure and never taken silently. */
 export const registerCountWords = {
@@ -72,3 +74,22 @@ export const countUnits = {
   research: { fr: 'entreprises issues de la recherche', en: 'companies spun off from research' },
   actors: { fr: 'organisations', en: 'organisations' },
 } as const;
+
+/** What was counted and where, in both languages: what a figure is never shown without. */
+export function saidCount(count: RegisterCount): { readonly definition: Said; readonly perimeter: Said } {
+  const w = registerCountWords;
+  const names = count.territories.map((one) => `${one.name} (${one.code})`).join(', ');
+  const definition =
+    count.counted !== 'jobs'
+      ? w[count.counted]
+      : {
+          fr: w.jobs.fr(count.year, count.known, count.all),
+          en: w.jobs.en(count.year, count.known, count.all),
+        };
+  const place = names === '' ? w.wholeRegister : { fr: names, en: names };
+  // Every reader of a figure prints its perimeter, so what the count leaves out is said there.
+  const large = count.counted === 'jobs' ? count.largeWithoutJobs : 0;
+  const perimeterIn = (lang: Lang): string =>
+    large > 0 ? `${place[lang]}, ${territoryWords.withoutLarge[lang](large)}` : place[lang];
+  return { definition, perimeter: { fr: perimeterIn('fr'), en: perimeterIn('en') } };
+}
