@@ -7,8 +7,8 @@ import { mayStillChange } from '../../model/support-window.rules.ts';
 import { lastDeposit } from '../candidatures/deposits.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { choicesInForce } from '../dossier/draft.queries.ts';
-import { type RegisterCount, registerCount } from '../dossier/figures/counts.queries.ts';
-import { kindOf, proposedCount } from '../dossier/figures/counts.rules.ts';
+import { registerCount } from '../dossier/figures/counts.queries.ts';
+import { kindOf, proposedCount, type RegisterCount } from '../dossier/figures/counts.rules.ts';
 import {
   countedFigures,
   evidenceSlug,

@@ -18,8 +18,8 @@ import { holdCandidature } from '../../candidatures/locks.queries.ts';
 import { type Candidature, findCandidature } from '../../candidatures/queries.ts';
 import { lockDraft } from '../draft.actions.ts';
 import { findFigureChoice, type SavedFigure } from '../draft.queries.ts';
-import { type RegisterCount, registerCount } from './counts.queries.ts';
-import { countKinds, kindDefinitions, proposedCount } from './counts.rules.ts';
+import { registerCount } from './counts.queries.ts';
+import { countKinds, kindDefinitions, proposedCount, type RegisterCount } from './counts.rules.ts';
 import { countUnits, registerCountWords, saidCount } from './messages.ts';
 import { evidenceSlug, figuresForFile, type OfferedFigure, otherFigures } from './queries.ts';
 

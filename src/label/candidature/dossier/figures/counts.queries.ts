@@ -13,12 +13,11 @@ import {
   inPlaces,
   isPartialTotal,
   measureTerritory,
-  type NamedTerritory,
   observatoryPath,
   readObservatory,
 } from '#register/public.ts';
 import { findAim } from '../../candidatures/queries.ts';
-import type { CountKind } from './counts.rules.ts';
+import type { CountKind, RegisterCount } from './counts.rules.ts';
 
 type Reading = Pick<Ctx, 'db' | 'now'>;
 export type InDirectory = { readonly territory: Scope; readonly places?: readonly string[] | undefined };
@@ -40,24 +39,6 @@ export async function directoryReader<Context extends Reading>(
     row.codes.flatMap((code) => findTerritory(code)?.code ?? []),
   );
 }
-
-export type RegisterCount = {
-  readonly value: number;
-  readonly precision: 'exact' | 'more_than';
-  /** The candidature's places, or else the territory's perimeter. Empty without either. */
-  readonly territories: readonly NamedTerritory[];
-  /** The list of those who are counted. */
-  readonly path: string;
-} & (
-  | { readonly counted: Exclude<CountKind, 'jobs'> }
-  | {
-      readonly counted: 'jobs';
-      readonly year: number;
-      readonly known: number;
-      readonly all: number;
-      readonly largeWithoutJobs: number;
-    }
-);
 
 /** Null where nobody is counted: no zero stands for what is not known. */
 export async function registerCount(

@@ -1,4 +1,5 @@
 // The counts that a dossier can take from its territory's directory, and how a floor is recognised.
+import type { NamedTerritory } from '#register/public.ts';
 import { type Count, countDefinitions } from '../../../model/definitions.rules.ts';
 
 /** Audits follow only a `Count`. */
@@ -49,3 +50,21 @@ export function isCountedMinimum(figure: {
 }): boolean {
   return Boolean(figure.definition) && figure.precision === 'more_than';
 }
+
+export type RegisterCount = {
+  readonly value: number;
+  readonly precision: 'exact' | 'more_than';
+  /** The candidature's places, or else the territory's perimeter. Empty without either. */
+  readonly territories: readonly NamedTerritory[];
+  /** The list of those who are counted. */
+  readonly path: string;
+} & (
+  | { readonly counted: Exclude<CountKind, 'jobs'> }
+  | {
+      readonly counted: 'jobs';
+      readonly year: number;
+      readonly known: number;
+      readonly all: number;
+      readonly largeWithoutJobs: number;
+    }
+);

@@ -3,8 +3,8 @@ import type { CallIndicator } from '../../../model/call-content.rules.ts';
 import type { Candidature } from '../../candidatures/queries.ts';
 import { listWaivers, type Waiver } from '../../candidatures/waivers.queries.ts';
 import { readFigureChoices, type SavedFigure } from '../draft.queries.ts';
-import { type RegisterCount, registerCount } from './counts.queries.ts';
-import { countKinds, proposedCount } from './counts.rules.ts';
+import { registerCount } from './counts.queries.ts';
+import { countKinds, proposedCount, type RegisterCount } from './counts.rules.ts';
 import { evidenceSlug, figuresForEach, type OfferedFigure, territoryFigures } from './queries.ts';
 
 export interface FigureRow {

@@ -1,7 +1,7 @@
 import { counted } from '#kit/base/grammar.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { territoryWords } from '#register/public.ts';
-import type { RegisterCount } from './counts.queries.ts';
+import type { RegisterCount } from './counts.rules.ts';
 
 /** What the register counts by itself, proposed as a figure and never taken silently. */
 export const registerCountWords = {
