@@ -143,10 +143,25 @@ function measure(unit: 'share' | 'count' | 'people' | 'time' | 'yes', fr: string
 
 /** What a question may be about, with the start of the ids of the data blocks that suit it. */
 export const blockTopics = {
-  strengths: ['finding-rank', 'finding-speciality', 'finding-champions', 'finding-chain', 'figures'],
+  strengths: [
+    'finding-rank',
+    'finding-speciality',
+    'finding-champions',
+    'finding-laureates-',
+    'finding-chain',
+    'figures',
+  ],
   weaknesses: ['finding-weak-'],
   ecosystem: ['finding-speciality-', 'finding-chain', 'finding-cooperation-', 'landscape', 'map', 'links'],
-  growth: ['finding-growth-', 'finding-champions-', 'champions', 'origins', 'outcomes-', 'funding'],
+  growth: [
+    'finding-growth-',
+    'finding-champions-',
+    'finding-laureates-',
+    'champions',
+    'origins',
+    'outcomes-',
+    'funding',
+  ],
   community: ['community'],
   project: ['plan-timeline', 'plan-actions', 'plan-targets'],
   team: ['plan-team', 'plan-board'],

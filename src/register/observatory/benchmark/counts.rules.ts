@@ -16,7 +16,7 @@ export interface Sum {
 }
 
 /** Of the column that the team named. `blank` rows have no value, and are not taken for zero. */
-export interface ColumnSum {
+interface ColumnSum {
   readonly total: number;
   readonly known: number;
   readonly blank: number;
