@@ -1085,6 +1085,8 @@ CREATE TABLE label.plan (
   last_year integer,
   priorities jsonb NOT NULL DEFAULT '[]'::jsonb,
   details jsonb NOT NULL DEFAULT '{}'::jsonb,
+  is_progress_public boolean NOT NULL DEFAULT false,
+  reminded jsonb NOT NULL DEFAULT '[]'::jsonb,
   PRIMARY KEY (candidature_id),
   FOREIGN KEY (candidature_id) REFERENCES label.candidature(id),
   CONSTRAINT plan_years CHECK ((first_year IS NULL) = (last_year IS NULL) AND first_year <= last_year)
@@ -1150,6 +1152,7 @@ CREATE TABLE label.plan_news (
   CHECK (status IN ('asked', 'waiting', 'accepted', 'withdrawn'))
 );
 CREATE INDEX plan_news_candidature ON label.plan_news (candidature_id, day);
+CREATE UNIQUE INDEX plan_request_once ON label.plan_news (candidature_id, subject_id) WHERE (status IN ('asked', 'waiting')) AND token_hash IS NOT NULL;
 
 CREATE TABLE label.question_comment (
   id uuid NOT NULL,

@@ -11,6 +11,7 @@ import type { RecurringTask } from '#kit/jobs/recurring-task.ts';
 import { mailedLists } from '#kit/lists/routes.ts';
 import { conflictsTask } from '#label/examination/jury/tasks.ts';
 import { deadlinesTask } from '#label/held/deadlines/tasks.ts';
+import { planRemindersTask } from '#label/held/project/leads/tasks.ts';
 import { closingLabelDrafts } from '#label/public.ts';
 import { awardTerritoriesTask } from '#network/awards/tasks.ts';
 import { networkTask } from '#network/territory/tasks.ts';
@@ -101,6 +102,7 @@ export function recurringTasks(parts: TaskParts): RecurringTask[] {
     followedListsTask,
     ...(onlineRegister ? [unlessHeld(discoveryTask(onlineRegister))] : []),
     deadlinesTask,
+    withAreas(planRemindersTask),
     conflictsTask,
     duesTask,
     withAreas(draftsTask([closingGrantDrafts, closingPlaceDrafts, closingLabelDrafts])),

@@ -35,7 +35,7 @@ const unsealed: Readonly<Record<string, string>> = {
     'people.webhook_endpoint people.webhook_subscription people.webhook_record people.outbox_webhook',
   'it only keeps a warning from being mailed twice, and is deleted afterwards': 'people.ending_notice',
   'it only keeps a mail from being sent twice':
-    'register.membership.announced register.need.asked_for register.monthly_mail',
+    'label.plan.reminded register.membership.announced register.need.asked_for register.monthly_mail',
   'hashes that only date the changes of the API’s lists': 'people.api_version',
   'it opens no application, and drafts are private; the roles that are given are sealed':
     'intake.company_application',

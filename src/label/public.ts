@@ -67,6 +67,8 @@ export {
 } from './held/network/labels.queries.ts';
 export { labelPlaces } from './held/network/places.queries.ts';
 export { hasSuccessor, succeededLabels } from './held/network/succession.rules.ts';
+export { labelOutcomes, sharedOutcome, sharedPlans } from './held/project/outcome/queries.ts';
+export { sharedPlanShape } from './held/project/outcome/shared.rules.ts';
 export { territoryReview } from './held/review/queries.ts';
 export type { PlanReview } from './held/review/rules.ts';
 export type { CallContent, CallCriterion, CallIndicator, SourceRef } from './model/call-content.rules.ts';
@@ -77,5 +79,6 @@ export { directoryIndicators } from './model/definitions.rules.ts';
 export type { HistoryItem } from './model/known-history.rules.ts';
 export { isMember } from './model/label-on.rules.ts';
 export { announcedEvents, type OfficeApplication } from './model/office-application.rules.ts';
+export type { PlanOutcome } from './model/plan-outcome.rules.ts';
 export { isSameCity, type PlaceAbroad, placeSaid, readPlaceAbroad } from './model/territory.rules.ts';
 export type { CandidatureThread, ThreadFigure } from './overview/thread.queries.ts';

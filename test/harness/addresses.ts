@@ -35,6 +35,7 @@ const kinds: Readonly<Record<string, string>> = {
     lettres: 'signed',
     engagements: 'commitment',
     suivi: 'commitment',
+    pilotes: 'action',
     plan: 'commitment',
     recours: 'appeal',
     candidature: 'candidature',

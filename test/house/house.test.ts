@@ -186,6 +186,7 @@ const writesWithoutRequester = [
   'journal/scheduler/states.actions.ts',
   'label/candidature/dossier/figures/upgrade.actions.ts',
   'label/held/deadlines/actions.ts',
+  'label/held/project/leads/reminder.actions.ts',
   'people/documents/rows.actions.ts',
   'people/endings/actions.ts',
   'people/outbox/delivery.actions.ts',

@@ -53,6 +53,7 @@ export const openRoutes: Readonly<Record<string, string>> = {
   '/evaluation/:token': 'the secret link is the right',
   '/evaluation/:token/:application': 'the secret link is the right',
   '/mon-entreprise/demande/:token': 'the secret link is the right',
+  '/pilotes/:token': 'the secret link is the right',
   '/lettres/:token': 'the secret link is the right',
   '/lettres/:token/pdf': 'the secret link is the right',
   '/lettres/:token/refus': 'the secret link is the right',

@@ -19,6 +19,8 @@ export interface CommitmentProgress {
 export interface CommitmentReport {
   readonly site: { readonly name: string; readonly url: string };
   readonly commitments: readonly CommitmentProgress[];
+  /** The records of its plan, which the label reads. */
+  readonly plan?: object | undefined;
 }
 
 export interface ReportedCommitment extends CommitmentProgress, Pick<CommitmentReport, 'site'> {

@@ -1,6 +1,7 @@
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { CommitmentStanding } from './commitment-standing.rules.ts';
 import type { DepositCommitment, DepositFigure, Filled } from './deposit-content.rules.ts';
+import type { PlanOutcome } from './plan-outcome.rules.ts';
 
 /** Something recorded about a commitment, with where it is read: what a change of it rests on. */
 export interface CopiedFact {
@@ -39,4 +40,6 @@ export interface AuditCopy {
   /** In the copy of the day: the directory's baselines, which come before the filed figures. */
   readonly baselines?: readonly { readonly indicator: string; readonly figure: AuditFigure }[];
   readonly commitments: readonly CopiedCommitment[];
+  /** In the copy of the day, where it is known. */
+  readonly plan?: PlanOutcome;
 }

@@ -8,15 +8,15 @@ import { applicationsOf } from './applicants.rules.ts';
 import { lockMember } from './queries.ts';
 
 /**
- * Gives the follow-up what this member's last reading says of its commitments. Call it after a reading, and after a change of its
+ * Gives the follow-up what this member's last reading says of its commitments and its plans. Call it after a reading, and after a change of its
  * label or its applicant. What it says of anybody else's application is ignored.
  */
 export async function storeProgress(tx: Tx, memberId: string, at: Date): Promise<JournalEvent[]> {
   const [reader, today] = [{ db: readOnly(tx) }, civilDay(at)];
   const member = await lockMember(reader, memberId);
-  const progress = member?.content?.parts?.commitments ?? [];
+  const { commitments: progress = [], plans = [] } = member?.content?.parts ?? {};
   const reports = new Map<string, CommitmentReport>();
-  if (member?.kind === 'instance' && member.url && progress.length > 0) {
+  if (member?.kind === 'instance' && member.url && progress.length + plans.length > 0) {
     const site = { name: member.name, url: member.url };
     const own = applicationsOf(member, await publicApplications(reader, today)).filter(
       (one) => one.application.decision === 'awarded',
@@ -27,7 +27,8 @@ export async function storeProgress(tx: Tx, memberId: string, at: Date): Promise
       const commitments = progress.filter((one) =>
         [one.application, labels.get(one.application)].includes(application.slug),
       );
-      if (commitments.length > 0) reports.set(`label/candidature/${id}`, { site, commitments });
+      const plan = plans.find((one) => one.application === application.slug);
+      if (plan || commitments.length > 0) reports.set(`label/candidature/${id}`, { site, commitments, plan });
     }
   }
   return replaceCommitmentReports(tx, memberId, reports, today);

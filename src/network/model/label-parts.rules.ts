@@ -2,7 +2,7 @@
 
 import { z } from 'zod';
 import { commitmentKinds } from '#evidence/public.ts';
-import { announcedEvents, candidatureStates, commitmentOutcomes } from '#label/public.ts';
+import { announcedEvents, candidatureStates, commitmentOutcomes, sharedPlanShape } from '#label/public.ts';
 import { lineShape, oneLine, saidShape, slugShape } from './summary.rules.ts';
 
 export const commitmentsMax = 300;
@@ -32,6 +32,13 @@ export const progressShape = z
   )
   .max(commitmentsMax)
   .describe('The commitments of its label whose progress its lead has agreed to publish');
+
+export const plansMax = 5;
+
+export const plansShape = z
+  .array(sharedPlanShape.extend({ application: slugShape }))
+  .max(plansMax)
+  .describe('The plans of its label and of its renewals whose progress its lead has agreed to publish');
 
 const termsShape = z.object({ cents: centsShape.nullable(), due: dateShape });
 

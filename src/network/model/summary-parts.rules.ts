@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { archivedShape, perimeterShape } from './details.rules.ts';
-import { progressShape } from './label-parts.rules.ts';
+import { plansShape, progressShape } from './label-parts.rules.ts';
 import { summaryShape, territoryTotalShape } from './summary.rules.ts';
 
 /** The members of a summary that an earlier release neither sends nor reads. */
@@ -9,6 +9,7 @@ export const summaryPartsShape = z
     archived: archivedShape,
     commitments: progressShape,
     perimeter: perimeterShape,
+    plans: plansShape,
   })
   .partial();
 

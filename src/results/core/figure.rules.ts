@@ -23,6 +23,10 @@ const moneyKeys = [
   'investment',
   'missionSpent',
   'missionInvestment',
+  'planSpent',
+  'planCosts',
+  'planReceived',
+  'planDue',
 ] as const;
 
 export type FigureKey =
@@ -40,6 +44,7 @@ export type FigureKey =
   | 'earlierJobs'
   | 'champions'
   | `commitments${'Kept' | 'Partly' | 'Missed'}`
+  | `actions${'OnCourse' | 'Late' | 'Silent'}`
   | 'awards'
   | 'accelerators'
   | `mission${'Contacts' | 'Contracts' | 'Press' | 'Settlements'}`

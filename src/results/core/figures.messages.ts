@@ -29,6 +29,18 @@ function missionResult(name: FigureWords['name'], { fr, en }: Said): FigureWords
   return { name, definition, source: sources.missions };
 }
 
+function ofPlans(name: FigureWords['name'], { fr, en }: Said): FigureWords {
+  const definition = {
+    fr: `${fr} Seuls comptent les plans dont l’équipe publie l’avancement.`,
+    en: `${en} Only the plans whose team publishes their progress count.`,
+  };
+  return {
+    name,
+    definition,
+    source: { fr: 'Suivi des plans par les équipes', en: 'The teams’ follow-up of their plans' },
+  };
+}
+
 function asReported({ fr, en }: Said): Said {
   return {
     fr: `${fr} Ce chiffre suit les rapports acceptés : un résultat compte à partir de l’année où son rapport est accepté, même s’il est plus ancien.`,
@@ -143,6 +155,46 @@ export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
     },
     source: sources.followUp,
   },
+  actionsOnCourse: ofPlans(
+    {
+      fr: ['action avançant comme prévu', 'actions avançant comme prévu'],
+      en: ['action on course', 'actions on course'],
+    },
+    {
+      fr: 'Actions en cours ou terminées, sans retard ni silence, sur toutes celles qui ne sont pas abandonnées.',
+      en: 'Actions under way or done, and neither late nor silent, out of all that are not dropped.',
+    },
+  ),
+  actionsLate: ofPlans(
+    { fr: ['en retard'], en: ['late'] },
+    {
+      fr: 'Actions dites en retard, ou qui dépassent leurs dates.',
+      en: 'Actions said to be late, or past their dates.',
+    },
+  ),
+  actionsSilent: ofPlans(
+    { fr: ['sans nouvelles'], en: ['without news'] },
+    {
+      fr: 'Actions commencées, sans nouvelles depuis quatre mois.',
+      en: 'Actions begun, without news for four months.',
+    },
+  ),
+  planSpent: ofPlans(
+    { fr: ['dépensés'], en: ['spent'] },
+    { fr: 'Dépenses depuis le début du plan.', en: 'Spending since the start of the plan.' },
+  ),
+  planCosts: ofPlans(
+    { fr: ['prévus sur tout le plan'], en: ['planned over the whole plan'] },
+    { fr: 'Coût du plan, après ses modifications.', en: 'Cost of the plan, after its changes.' },
+  ),
+  planReceived: ofPlans(
+    { fr: ['reçus des financeurs'], en: ['received from funders'] },
+    { fr: 'Versements reçus depuis le début du plan.', en: 'Cash received since the start of the plan.' },
+  ),
+  planDue: ofPlans(
+    { fr: ['dus sur tout le plan'], en: ['due over the whole plan'] },
+    { fr: 'Financements en numéraire, hors retraits.', en: 'Funding in cash, less what was withdrawn.' },
+  ),
   jobsBaseline: {
     name: { fr: ['emploi au départ', 'emplois au départ'], en: ['job at the start', 'jobs at the start'] },
     definition: {

@@ -1,5 +1,5 @@
 // What the other modules measured, as figures.
-import type { PublicCommitment } from '#label/public.ts';
+import type { PlanOutcome, PublicCommitment } from '#label/public.ts';
 import type { IndicatorProgress, Total } from '#network/public.ts';
 import { type ChangePart, hasTimeLeft, type Level, type Split } from '#register/public.ts';
 import { type Figure, type FigureKey, knownFigure } from './figure.rules.ts';
@@ -92,6 +92,31 @@ export function keptFigure(commitments: readonly Pick<PublicCommitment, 'standin
     of: due.length || null,
     href,
   };
+}
+
+const countKeys = { actionsOnCourse: 'onCourse', actionsLate: 'late', actionsSilent: 'silent' } as const;
+const sumKeys = {
+  planSpent: 'spent',
+  planCosts: 'planned',
+  planReceived: 'received',
+  planDue: 'due',
+} as const;
+
+/** Of one plan, or added up. Without any, they are unknown. */
+export function planFigures(plans: readonly PlanOutcome[]): Figure[] {
+  const sum = (amounts: readonly (number | null)[]): number | null =>
+    amounts.reduce((total, one) => (one === null ? total : (total ?? 0) + one), null);
+  const counts = Object.entries(countKeys).map(([key, name]) => ({
+    key: key as FigureKey,
+    value: sum(plans.map((one) => one.counts[name])),
+    of: name === 'onCourse' ? sum(plans.map((one) => one.counts.actions)) : null,
+  }));
+  const sums = Object.entries(sumKeys).map(([key, name]) => ({
+    key: key as FigureKey,
+    value: sum(plans.map((one) => one.whole[name].amount)),
+    isFloor: plans.some((one) => one.whole[name].precision !== 'exact'),
+  }));
+  return [...counts, ...sums].map((one) => ({ ...one, href: null }));
 }
 
 /** A cohort that was published after the day does not count, nor does one of which no member can be shown. */

@@ -9,19 +9,22 @@ import { figureWords } from './figures.messages.ts';
 import type { LabelStatus } from './label.rules.ts';
 import { resultWords as w } from './messages.ts';
 
+function isOutOf(key: FigureKey): boolean {
+  return key === 'commitmentsKept' || key === 'actionsOnCourse';
+}
+
 export function valueText({ key, value, of, isFloor }: Figure, lang: Lang): string {
   if (value === null) return w.unknown[lang];
-  if (isMoney(key)) return sumShort(String(value), 'money', lang);
   if (isChange(key) || key === 'jobsTotalChange') return signedText(value, lang);
-  const text = formatNumber(value, lang);
-  if (key === 'commitmentsKept' && of) return `${text} ${w.outOf[lang]} ${formatNumber(of, lang)}`;
+  const text = isMoney(key) ? sumShort(String(value), 'money', lang) : formatNumber(value, lang);
+  if (isOutOf(key) && of) return `${text} ${w.outOf[lang]} ${formatNumber(of, lang)}`;
   return isFloor ? `${w.atLeast[lang]} ${text}` : text;
 }
 
 /** What follows the value. */
 export function nameText({ key, value, of }: Figure, lang: Lang): string {
   const [one, many = one] = figureWords[key].name[lang];
-  const count = (key === 'commitmentsKept' && of) || value;
+  const count = (isOutOf(key) && of) || value;
   return count !== null && isSingular(count, lang) ? one : many;
 }
 

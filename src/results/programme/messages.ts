@@ -16,6 +16,7 @@ export const programmeWords = {
   jobs: { fr: 'Emplois', en: 'Jobs' },
   raised: { fr: 'Fonds levés', en: 'Funds raised' },
   same: { fr: 'Mêmes entreprises', en: 'Same companies' },
+  onCourse: { fr: 'Actions qui avancent comme prévu', en: 'Actions on course' },
   kept: { fr: 'Engagements tenus', en: 'Commitments kept' },
   paid: { fr: 'Aides versées', en: 'Awards paid' },
   paidFictitious: { fr: 'Aides versées (fictives)', en: 'Awards paid (fictitious)' },

@@ -3,11 +3,12 @@ import { listFactSheets } from '#funding/public.ts';
 import { cached } from '#journal/public.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { cachedLabelsOn, labelStarts } from '#label/public.ts';
+import { cachedLabelsOn, labelOutcomes, labelStarts } from '#label/public.ts';
 import { networkProgress, readNetwork } from '#network/public.ts';
 import { startedMissions } from '#outreach/public.ts';
 import { listFunctions, listOrganisations } from '#people/public.ts';
 import { type AxesWording, defaultAxes, findPage } from '#site/public.ts';
+import { isInForce, labelStatus } from '../core/label.rules.ts';
 import type { Period } from '../core/period.rules.ts';
 import { readCommitments, readLedger, withStatus } from '../core/queries.ts';
 import { governanceOf } from './governance.rules.ts';
@@ -37,11 +38,16 @@ async function loadResults(ctx: Ctx, period: Period, wording: AxesWording): Prom
     ...(await cachedHolders(ctx)),
     envelopes: ledger.envelopes.filter((one) => one.standing === 'real' && (one.year ?? year) <= year),
   };
+  const labels = await cachedLabelsOn(ctx, day);
+  const held = labels
+    .filter((one) => !one.isFictitious && isInForce(labelStatus(one)))
+    .map((one) => one.slug);
   return programmeResults({
     period: await withStatus(ctx, period),
     wording,
     ledger,
-    labels: await cachedLabelsOn(ctx, day),
+    labels,
+    plans: await labelOutcomes(ctx, held, day, 'public'),
     starts: new Map((await labelStarts(ctx)).map((one) => [one.slug, one])),
     network: await readNetwork(ctx, { day, year: isCurrent ? null : year, scope: 'results' }),
     progress: await networkProgress(ctx, year),

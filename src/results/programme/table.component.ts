@@ -6,7 +6,7 @@ import { verdictText } from '#register/public.ts';
 import { type Figure, type FigureKey, knownFigure } from '../core/figure.rules.ts';
 import { resultWords } from '../core/messages.ts';
 import { yearsBetween } from '../core/progress.rules.ts';
-import { coverageText, nameText, valueText } from '../core/wording.component.ts';
+import { coverageText, figuresText, nameText, valueText } from '../core/wording.component.ts';
 import { programmeWords } from './messages.ts';
 import type { ProgrammeResults } from './rules.ts';
 import type { TerritoryRow } from './territories.rules.ts';
@@ -115,6 +115,14 @@ function paidCell(figures: readonly Figure[], lang: Lang): Cell | null {
   return { text: exact(paid), href: paid.href, note };
 }
 
+function planCell(figures: readonly Figure[], lang: Lang): Cell | null {
+  const cell = plainCell(figures, 'actionsOnCourse', lang);
+  const details = (['actionsLate', 'actionsSilent', 'planSpent', 'planReceived'] as const).flatMap((key) =>
+    figures.filter((one) => one.key === key && one.value),
+  );
+  return cell && { ...cell, note: figuresText(details, lang) };
+}
+
 /** Those in which something is known. */
 export function tableColumns(
   { territories, total, isRehearsal }: ProgrammeResults,
@@ -131,6 +139,7 @@ export function tableColumns(
     plain(w.same, 'jobsSame'),
     { head: w.raised, key: 'listedRaised', cell: (figures) => raisedCell(figures, lang) },
     plain(w.kept, 'commitmentsKept'),
+    { head: w.onCourse, key: 'actionsOnCourse', cell: (figures) => planCell(figures, lang) },
     {
       head: isRehearsal ? w.paidFictitious : w.paid,
       key: 'paid',

@@ -2,7 +2,7 @@
 
 import { type Award, type Position, sumAmounts } from '#funding/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
-import type { LabelRow, LabelStart, PublicCommitment } from '#label/public.ts';
+import type { LabelRow, LabelStart, PlanOutcome, PublicCommitment } from '#label/public.ts';
 import { hasSuccessor } from '#label/public.ts';
 import type { Network, NetworkProgress } from '#network/public.ts';
 import { changeYears, contributedFigures, nationalFigures } from '../core/declared.rules.ts';
@@ -14,6 +14,7 @@ import {
   indicatorFigures,
   keptFigure,
   levelFigure,
+  planFigures,
   splitFigures,
 } from '../core/progress.rules.ts';
 import { fictitiousFigures } from './fictitious.rules.ts';
@@ -26,6 +27,8 @@ export interface TerritoryRecords {
   readonly network: Network;
   readonly progress: NetworkProgress;
   readonly commitments: ReadonlyMap<string, readonly PublicCommitment[]>;
+  /** By label's slug: those in force whose team publishes its progress. */
+  readonly plans: ReadonlyMap<string, PlanOutcome>;
   readonly ledger: Position & {
     readonly byLabel: ReadonlyMap<string | null, readonly Award[]>;
     readonly awaiting?: ReadonlySet<string>;
@@ -55,6 +58,11 @@ function moneyOf(
     href: inPeriod(awardsPath, period, query),
     isFictitious: ledger.standing === 'rehearsal',
   });
+}
+
+/** None until a territory publishes its plan's progress. */
+function plansOf({ plans }: TerritoryRecords, slugs: readonly string[]): Figure[] {
+  return plans.size === 0 ? [] : planFigures(slugs.flatMap((slug) => plans.get(slug) ?? []));
 }
 
 function labelRow(
@@ -92,6 +100,7 @@ function labelRow(
         { label: slug },
       ),
       ...contributedFigures(progress, `${href}#indicateurs`),
+      ...plansOf(records, [slug]),
     ]),
   };
 }
@@ -137,6 +146,7 @@ export function territoryRows(records: TerritoryRecords): TerritoryRow[] {
     territories.has(label.slug) ||
     records.progress.territories.has(label.slug) ||
     ledger.byLabel.has(label.slug) ||
+    records.plans.has(label.slug) ||
     (!label.isFictitious && labelStatus(label) !== null && Boolean(commitments.get(label.slug)?.length));
   const labelled = records.labels
     .filter(isShown)
@@ -244,5 +254,6 @@ export function totalFigures(records: TerritoryRecords, rows: readonly Territory
     ...fictitiousIf(isFictitious, measured),
     ...moneyOf(records, ledger.awards, {}),
     ...fictitiousIf(isFictitious, national),
+    ...plansOf(records, [...records.plans.keys()]),
   ];
 }

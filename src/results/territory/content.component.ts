@@ -16,15 +16,20 @@ import type { LabelResults } from './rules.ts';
 const cardFigures = [
   ['jobs', ['jobsBaseline', 'jobsPresent', 'jobsTarget', 'jobsFirstDeclared', 'jobsLastDeclared']],
   ['commitments', ['commitmentsKept', 'commitmentsPartly', 'commitmentsMissed']],
+  [
+    'plan',
+    ['actionsOnCourse', 'actionsLate', 'actionsSilent', 'planSpent', 'planCosts', 'planReceived', 'planDue'],
+  ],
   ['money', ['paid', 'recovered', 'committed', 'awards']],
   ['companies', ['companiesPresent', 'companiesBaseline', 'companiesTarget', 'champions']],
 ] as const;
 
 /** A fictitious amount never leads a real territory's card. Without a known change, the present jobs do. */
-export function cardsOf({ figures, isFictitious }: LabelResults): Card[] {
+export function cardsOf({ figures, isFictitious, plan }: LabelResults): Card[] {
   const find = (key: FigureKey): Figure =>
     figures.find((one) => one.key === key) ?? { key, value: null, href: null };
-  return cardFigures.map(([key, own]) => {
+  const shown = cardFigures.filter(([key]) => key !== 'plan' || plan);
+  return shown.map(([key, own]) => {
     const keys = key === 'jobs' ? [...changeHeadlines(figures), ...own] : own;
     const [first, jobs] = [find(keys[0] ?? own[0]), find('jobsPresent')];
     const real = first.isFictitious && !isFictitious ? { key: first.key, value: null, href: null } : first;

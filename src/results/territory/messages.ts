@@ -35,6 +35,7 @@ export const territoryWords = {
   ownSite: { fr: 'Voir l’annuaire', en: 'View the directory' },
   jobs: { fr: 'Emplois', en: 'Jobs' },
   companies: { fr: 'Entreprises', en: 'Companies' },
+  plan: { fr: 'Projet', en: 'Project' },
   commitments: { fr: 'Engagements', en: 'Commitments' },
   money: { fr: 'Aides nationales', en: 'National funding' },
   indicators: { fr: 'Du départ à la cible', en: 'From baseline to target' },

@@ -3,9 +3,11 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { SiteFrame } from '#kit/http/visit.ts';
 import {
   cachedLabelsOn,
+  labelOutcomes,
   ownSiteCommitments,
   predecessorsOf,
   readTerritories,
+  sharedOutcome,
   territoryKey,
 } from '#label/public.ts';
 import {
@@ -19,12 +21,15 @@ import {
   type TerritoryProgress,
 } from '#network/public.ts';
 import { awardLine } from '../core/awards.rules.ts';
-import { labelStatus, mayPredateLedger, statusFromOffice } from '../core/label.rules.ts';
+import { isInForce, labelStatus, mayPredateLedger, statusFromOffice } from '../core/label.rules.ts';
 import { labelResultsPath, ownResultsPath, type Period } from '../core/period.rules.ts';
 import { readCommitments, readLedger, territoryAwards, withStatus } from '../core/queries.ts';
 import { type LabelRecords, type LabelResults, labelResults, publishedLines } from './rules.ts';
 
-type OfficeRecords = Pick<LabelRecords, 'label' | 'office' | 'commitments' | 'awards' | 'isRehearsal'>;
+type OfficeRecords = Pick<
+  LabelRecords,
+  'label' | 'office' | 'commitments' | 'plan' | 'awards' | 'isRehearsal'
+>;
 
 type Site = Pick<SiteFrame, 'publicUrl' | 'example'>;
 
@@ -42,6 +47,7 @@ async function recordsHere(
 ): Promise<OfficeRecords> {
   const row = (await cachedLabelsOn(ctx, period.day)).find((one) => one.slug === slug);
   const status = row ? labelStatus(row) : null;
+  const plans = await labelOutcomes(ctx, isInForce(status) ? [slug] : [], period.day, 'public');
   const ledger = await readLedger(ctx, period);
   const awards = await territoryAwards(ctx, ledger, slug);
   const isRehearsal = ledger.standing === 'rehearsal' && awards.length > 0;
@@ -55,6 +61,7 @@ async function recordsHere(
     label: status && { ...status, since: progress?.since ?? status.since },
     office: null,
     commitments: (await readCommitments(ctx, period.day)).get(slug) ?? [],
+    plan: plans.get(slug) ?? null,
     awards: isKept ? awards.map(awardLine) : null,
     isRehearsal,
   };
@@ -72,10 +79,12 @@ async function recordsRead(
   const everyAward = (await findOffice(ctx, territoryId))?.content.parts?.awards?.list ?? [];
   const hasLedger = everyAward.some((one) => one.standing === 'real' && one.day <= day);
   const published = hasLedger ? await nationalAwards(ctx, territoryId) : null;
+  const status = statusFromOffice(label, day);
   return {
-    label: statusFromOffice(label, day),
+    label: status,
     office: { name: label.office, url: label.url, readOn: civilDay(label.readAt) },
     commitments: await ownSiteCommitments(ctx, territoryId, day),
+    plan: isInForce(status) ? await sharedOutcome(ctx, territoryId, day) : null,
     awards: published && publishedLines(published.awards, year),
     isRehearsal: false,
   };

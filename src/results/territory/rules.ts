@@ -2,14 +2,20 @@
 
 import type { PublicAward } from '#funding/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
-import type { PublicCommitment } from '#label/public.ts';
+import type { PlanOutcome, PublicCommitment } from '#label/public.ts';
 import type { TerritoryProgress } from '#network/public.ts';
 import { type AwardLine, standingLines, totalAmounts } from '../core/awards.rules.ts';
 import { declaredChange } from '../core/declared.rules.ts';
 import { amountFigures, type Figure, fictitiousIf } from '../core/figure.rules.ts';
 import type { LabelStatus } from '../core/label.rules.ts';
 import { inPeriod, type Period } from '../core/period.rules.ts';
-import { championsFigure, indicatorFigures, keptFigure, splitFigures } from '../core/progress.rules.ts';
+import {
+  championsFigure,
+  indicatorFigures,
+  keptFigure,
+  planFigures,
+  splitFigures,
+} from '../core/progress.rules.ts';
 
 export interface LabelRecords {
   readonly period: Period;
@@ -27,6 +33,8 @@ export interface LabelRecords {
   readonly office: { readonly name: string; readonly url: string; readonly readOn: string } | null;
   readonly progress: TerritoryProgress | null;
   readonly commitments: readonly PublicCommitment[];
+  /** Null unless its team publishes its progress. */
+  readonly plan: PlanOutcome | null;
   /** Null when they are not known. */
   readonly awards: readonly AwardLine[] | null;
   readonly isRehearsal: boolean;
@@ -97,6 +105,7 @@ export function labelResults(records: LabelRecords): LabelResults {
       ...amountFigures(awards && totalAmounts(awards), money),
       { ...money, key: 'awards', value: awards?.length ?? null },
       ...declaredChange(progress, `${href}#indicateurs`),
+      ...(records.plan ? planFigures([records.plan]) : []),
     ]),
   };
 }

@@ -144,6 +144,7 @@ const taskLabels: Readonly<Record<string, Said>> = {
   'outbox.mailings': { fr: 'Envois programmés', en: 'Scheduled mailings' },
   'outbox.webhooks': { fr: 'Webhooks', en: 'Webhooks' },
   discovery: { fr: 'Recherche dans les données publiques', en: 'Searching open data' },
+  'plan-reminders': { fr: 'Rappels des actions en retard', en: 'Reminders of late actions' },
   deadlines: { fr: 'Échéances des labels', en: 'Label deadlines' },
   conflicts: { fr: 'Conflits d’intérêts', en: 'Conflicts of interest' },
   dues: { fr: 'Échéances des aides', en: 'Funding deadlines' },

@@ -44,6 +44,7 @@ const notCrawled = [
   '/convocations/',
   '/lectures/',
   '/lettres/',
+  '/pilotes/',
   '/recherche',
   // `*` spans slashes, so a rule must end where the search page's path does.
   '/territoires/*/recherche$',

@@ -7,7 +7,6 @@ import type { CallContent } from '../../model/call-content.rules.ts';
 import { pieceSlots } from '../../model/completeness.rules.ts';
 import type { DossierAsset } from '../../model/rich-answer.rules.ts';
 import type { CandidatureTables, LabelTables } from '../../model/tables.ts';
-import { copyPlan } from '../plan/store.actions.ts';
 import { readDraft } from './draft.queries.ts';
 import { storeAssets } from './embeds/actions.ts';
 import { readAssets } from './embeds/queries.ts';
@@ -63,7 +62,6 @@ export async function copyDraft(
     const addedBy = `person/${by}`;
     await addPiece(tx, { id: newId(at), subject, slot, filename, mediaType, bytes, sha256, at, addedBy });
   }
-  await copyPlan(tx, from, to);
   const body = await findGovernance(held, from);
   if (body)
     await db

@@ -7,7 +7,7 @@ export const planData: DataDeclaration = {
   purpose: 'labels',
   download: 'candidatures/',
   tables: {
-    'label.plan': { text: 'ambition priorities details' },
+    'label.plan': { plain: 'reminded', text: 'ambition priorities details' },
     'label.plan_action': { plain: 'starts ends cost', text: 'title description priority lead finding', page },
   },
 };

@@ -14,14 +14,7 @@ import type { CommitmentDraft } from '../commitments/commitment-form.rules.ts';
 import { reviseCommitment } from '../commitments/revision.actions.ts';
 import { draftOf, isUnchangedBy } from '../commitments/revision.rules.ts';
 import { type CommitmentDetails, fundingCommitment, targetCommitment } from './commitment.rules.ts';
-import {
-  noAmount,
-  type PlanChange,
-  type PlanDraft,
-  type PlanFault,
-  planFaults,
-  withChanges,
-} from './draft.rules.ts';
+import { type PlanChange, type PlanDraft, type PlanFault, planFaults, withChanges } from './draft.rules.ts';
 import { readPlanDraft, type StoredPlan } from './queries.ts';
 
 export interface PlanWriter {
@@ -172,14 +165,4 @@ export async function writePlan(
       last_year = excluded.last_year, priorities = excluded.priorities,
       details = stored.details || excluded.details`.execute(tx);
   return ok(null);
-}
-
-/** Starts a new dossier from another's ambition, priorities and actions. Dates, money and targets belong to the earlier period. */
-export async function copyPlan(tx: Tx, from: string, to: string): Promise<void> {
-  await sql`insert into label.plan (candidature_id, ambition, priorities)
-    select ${to}::uuid, ambition, priorities from label.plan where candidature_id = ${from}`.execute(tx);
-  await sql`
-    insert into label.plan_action (candidature_id, id, position, title, description, priority, lead, cost, is_running_costs)
-    select ${to}::uuid, id, position, title, description, priority, lead, ${JSON.stringify(noAmount)}::text::jsonb, is_running_costs
-    from label.plan_action where candidature_id = ${from} and removed_at is null`.execute(tx);
 }

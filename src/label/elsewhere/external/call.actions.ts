@@ -19,6 +19,7 @@ import { copyDraft } from '../../candidature/dossier/copy.actions.ts';
 import { readDraft } from '../../candidature/dossier/draft.queries.ts';
 import type { BlankLabel } from '../../candidature/dossier/word/blank-form.rules.ts';
 import { labelPermissions } from '../../core/permissions.ts';
+import { carryPlan } from '../../held/project/renewal.actions.ts';
 import type { CallContent } from '../../model/call-content.rules.ts';
 import { indicatorState, pieceState, questionState } from '../../model/completeness.rules.ts';
 import type { CandidatureTables, ExternalCallTables, LabelTables } from '../../model/tables.ts';
@@ -106,7 +107,11 @@ export async function startExternal(
         .insertInto('label.external_call')
         .values({ candidature_id: id, organiser: details.organiser, ...origin })
         .execute();
-      if (origin?.renews) await copyDraft(ctx, tx, { from: origin.renews, to: id, content, by: personId });
+      if (origin?.renews) {
+        const copy = { from: origin.renews, to: id, content, by: personId };
+        await copyDraft(ctx, tx, copy);
+        await carryPlan(ctx, tx, copy);
+      }
       return ok(slug);
     },
   });

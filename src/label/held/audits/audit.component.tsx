@@ -15,6 +15,8 @@ import type { CallContent } from '../../model/call-content.rules.ts';
 import { StandingOf } from '../follow-up/commitment.component.tsx';
 import type { Delivery } from '../follow-up/commitment-facts.rules.ts';
 import { standingNames } from '../follow-up/messages.ts';
+import { OutcomeSection } from '../project/outcome/component.tsx';
+import { outcomeWords } from '../project/outcome/messages.ts';
 import { type ComparedCommitment, compareCommitments } from './audit.rules.ts';
 import { AuditFigures } from './figures.component.tsx';
 import { figureWords } from './figures.messages.ts';
@@ -44,6 +46,7 @@ export function AuditComparison({ visit, audit, call, editPath, children }: Audi
           ? !after.baselines?.length && w.noBefore
           : `${w.before}${lang === 'fr' ? '\u00a0' : ''}: ${w.beforeDeposit(before.deposit ?? 0, formatDay(new Date(before.at), lang))}.`}
       </p>
+      {after.plan && <OutcomeSection lang={lang} title={outcomeWords.title[lang]} outcome={after.plan} />}
       <section class="stack">
         <h2 id="chiffres">{w.figures}</h2>
         <AuditFigures

@@ -11,6 +11,7 @@ import type { LabelTables } from '../../model/tables.ts';
 import { commitmentFacts, copiedFact, type Delivery } from '../follow-up/commitment-facts.rules.ts';
 import { copiedReport } from '../follow-up/progress.rules.ts';
 import { type Followed, readFollowUp } from '../follow-up/queries.ts';
+import { readOutcome } from '../project/outcome/queries.ts';
 import { withLaterFigures } from './figures.queries.ts';
 
 /**
@@ -46,11 +47,13 @@ export async function copyBefore(ctx: Pick<Ctx, 'db'>, candidatureId: string): P
 export async function copyAfter(ctx: Ctx, candidature: Candidature): Promise<AuditCopy> {
   const { toFreeze } = await readWrittenPart(ctx, candidature);
   const followed = await readFollowUp(ctx, candidature.id);
+  const plan = await readOutcome(ctx, candidature.id, civilDay(ctx.now()));
   return {
     at: ctx.now().toISOString(),
     deposit: null,
     figures: await withLaterFigures(ctx, candidature, frozenPart(toFreeze).figures),
     commitments: followed.map(copiedCommitment),
+    ...(plan && { plan }),
   };
 }
 

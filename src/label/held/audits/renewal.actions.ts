@@ -16,6 +16,8 @@ import { copyDraft } from '../../candidature/dossier/copy.actions.ts';
 import { labelPermissions, ownCandidature, signature } from '../../core/permissions.ts';
 import type { LifeTables } from '../../model/label-life.tables.ts';
 import type { CandidatureTables, LabelTables } from '../../model/tables.ts';
+import { followedPlanId } from '../project/outcome/queries.ts';
+import { carryPlan } from '../project/renewal.actions.ts';
 
 export type OpenRenewalRefusal = 'NOT_RENEWABLE' | 'EDITION_REQUIRED' | 'ALREADY_ASKED';
 
@@ -46,6 +48,8 @@ export async function openRenewal(
       const { slug, from } = await addRenewal(ctx, tx, viewer, { id, label, edition });
       const by = signature(viewer, ctx.now()).person_id;
       const version = await copyDraft(ctx, tx, { from, to: id, content: edition.content, by });
+      const followed = await followedPlanId({ db: readOnly(tx) }, label.id, civilDay(ctx.now()));
+      await carryPlan(ctx, tx, { from: followed, to: id, by });
       await tx
         .withTables<LabelTables>()
         .updateTable('label.candidature')

@@ -15,6 +15,7 @@ import { type FileNow, filesInProgress } from '../../candidature/candidatures/pr
 import { lastLabelDay } from '../../candidature/candidatures/shown-state.rules.ts';
 import { Day } from '../../core/day.component.tsx';
 import { labelsWords } from '../network/messages.ts';
+import { everyOutcome } from '../project/outcome/component.tsx';
 import { deadlineNames, deadlineNext, deadlineWords } from './messages.ts';
 import { labelsWithoutEnd, listDeadlines, type OpenDeadline } from './queries.ts';
 
@@ -37,6 +38,7 @@ export const showDeadlines: Screen = async (visit) => {
     heading: { lead: w.lead },
     body: (
       <>
+        {await everyOutcome(visit)}
         {parts.map(({ id, title, none, rows }) => (
           <section key={id}>
             <h2 id={id}>{title}</h2>

@@ -40,7 +40,7 @@ export const deadlineWords = {
     en: 'Upcoming and overdue deadlines, with their reminders and the next step.',
   },
   late: { fr: 'En retard', en: 'Overdue' },
-  lateNone: { fr: 'Rien n’est en retard.', en: 'Nothing is overdue.' },
+  lateNone: { fr: 'Aucune échéance n’est dépassée.', en: 'No deadline has passed.' },
   coming: { fr: 'À venir', en: 'Upcoming' },
   comingNone: { fr: 'Aucune échéance à venir.', en: 'No upcoming deadlines.' },
   audits: { fr: 'Bilans en cours', en: 'Audits in progress' },

@@ -1,4 +1,5 @@
 // The team's page of a labelled candidature that has a plan.
+
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { exactValue, valueText } from '#kit/blocks/value.ts';
@@ -19,12 +20,13 @@ import { StateBadge } from '../../candidature/candidatures/status.component.tsx'
 import { labelledSince, readBaseline } from '../../candidature/plan/labelled.queries.ts';
 import { readNews } from '../../candidature/plan/news.queries.ts';
 import { planPath } from '../../candidature/plan/paths.rules.ts';
-import { supportPermissions } from '../../core/permissions.ts';
+import { labelPermissions, supportPermissions } from '../../core/permissions.ts';
 import type { News, PlanProgress } from '../../model/progress.rules.ts';
 import { followUpWords } from '../follow-up/messages.ts';
 import { reviewButtons } from '../review/buttons.component.tsx';
 import { actionStateNames, newsWords, projectWords } from './messages.ts';
-import { projectPath, stockPath } from './paths.rules.ts';
+import { outcomeWords } from './outcome/messages.ts';
+import { projectPath, publicationPath, stockPath } from './paths.rules.ts';
 import { readPlanProgress } from './queries.ts';
 import { progressSums, reviewedYear } from './sums.rules.ts';
 import { ActionsTable, FundersTable, numberText, type ProjectView, Result } from './tables.component.tsx';
@@ -164,10 +166,12 @@ async function showProject(
   const w = inLang(projectWords, lang);
   const [asked, shown] = [url.searchParams.get('annee'), url.searchParams.get('vue')];
   const year = progress.years.find((one) => String(one) === asked) ?? reviewedYear(progress);
+  const news = await readNews(ctx, id);
   const view = {
     visit,
     slug,
     progress,
+    requests: news.filter(({ status }) => status === 'asked' || status === 'waiting'),
     year: asked === wholePlan || progress.years.length === 0 ? null : year,
   };
   const tabs = tabsOf(view, (await readBaseline(ctx, id))?.number);
@@ -189,6 +193,10 @@ async function showProject(
         { path: `${stockPath(slug)}?annee=${year}`, label: w.takeStock, main: true },
         { path: planPath(slug), label: w.changePlan },
         { path: `${label}/suivi`, label: followUpWords.title[lang] },
+        may(visit.viewer, labelPermissions, 'candidature.file') && {
+          path: publicationPath(slug),
+          label: outcomeWords.publish[lang],
+        },
         !isExternal && { path: `${label}/dossier/observations`, label: w.audit },
         !isExternal && { path: label, label: w.label },
       ],
@@ -196,7 +204,7 @@ async function showProject(
         <div class="project">
           {tabs[0]?.current && <Overview view={view} />}
           {shown === 'resultats' && <Targets view={view} />}
-          {shown === 'historique' && <History view={view} news={await readNews(ctx, id)} />}
+          {shown === 'historique' && <History view={view} news={news} />}
         </div>
       ),
     },

@@ -8,3 +8,12 @@ export function projectPath(slug: string, query: Readonly<Record<string, string>
 export function stockPath(slug: string): string {
   return planPath(slug, 'point');
 }
+
+/** Where the team asks an action's lead, and reviews the answer. */
+export function requestPath(slug: string, actionId: string): string {
+  return planPath(slug, `pilotes/${actionId}`);
+}
+
+export function publicationPath(slug: string): string {
+  return planPath(slug, 'publication');
+}

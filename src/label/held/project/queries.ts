@@ -9,7 +9,7 @@ import { readRemoved } from '../../candidature/plan/removed.queries.ts';
 import type { DepositContent } from '../../model/deposit-content.rules.ts';
 import type { PlanProgress } from '../../model/progress.rules.ts';
 import { labelStarts, measureOf } from '../audits/starts.queries.ts';
-import { planProgress } from './progress.rules.ts';
+import { type ProgressRecords, planProgress } from './progress.rules.ts';
 
 /** The day on which each commitment was last found not kept or void, unless it was found kept since. */
 async function readBroken(ctx: Pick<Ctx, 'db'>, candidatureId: string): Promise<Map<string, string>> {
@@ -46,11 +46,15 @@ async function readCounts(
 
 /** Today's plan beside the filed one, with the accepted news up to this day. It is private: the caller checks who may read it. */
 export async function readPlanProgress(ctx: Ctx, candidatureId: string, day: string): Promise<PlanProgress> {
+  return planProgress(await readRecords(ctx, candidatureId, day));
+}
+
+export async function readRecords(ctx: Ctx, candidatureId: string, day: string): Promise<ProgressRecords> {
   const candidature = present(await candidatureById(ctx, candidatureId), 'a plan has a candidature');
   const draft = await readPlanDraft(ctx, candidatureId);
   const removed = await readRemoved(ctx, candidatureId, draft);
   const baseline = await readBaseline(ctx, candidatureId);
-  return planProgress({
+  return {
     day,
     since: await labelledSince(ctx, candidature),
     filed: baseline?.plan ?? null,
@@ -60,5 +64,5 @@ export async function readPlanProgress(ctx: Ctx, candidatureId: string, day: str
     receipts: await readReceipts(ctx, candidatureId, day),
     broken: await readBroken(ctx, candidatureId),
     counted: await readCounts(ctx, candidature, draft, baseline?.figures ?? null, day),
-  });
+  };
 }

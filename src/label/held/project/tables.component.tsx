@@ -1,4 +1,5 @@
 // The tables of the project's page.
+
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { exactValue, type Value, valueText } from '#kit/blocks/value.ts';
@@ -12,10 +13,13 @@ import { Period } from '../../candidature/plan/tables.component.tsx';
 import type {
   ActionProgress,
   FunderProgress,
+  News,
   PlanProgress,
   TargetProgress,
 } from '../../model/progress.rules.ts';
+import { leadWords } from './leads/messages.ts';
 import { actionStateNames, newsWords, projectWords } from './messages.ts';
+import { requestPath } from './paths.rules.ts';
 import { yearOf } from './progress.rules.ts';
 import { type ProgressSums, progressSums } from './sums.rules.ts';
 
@@ -23,6 +27,8 @@ export interface ProjectView {
   readonly visit: Visit;
   readonly slug: string;
   readonly progress: PlanProgress;
+  /** To the actions' leads, while they are open. */
+  readonly requests: readonly News[];
   /** Null for the whole plan. */
   readonly year: number | null;
 }
@@ -124,6 +130,19 @@ function Dates({ view: { visit, progress }, row }: { view: ProjectView; row: Act
   );
 }
 
+function LeadLink({ view, action }: { view: ProjectView; action: ActionProgress['action'] }): VNode | null {
+  const { visit, slug, requests } = view;
+  const status = requests.find(({ subjectId }) => subjectId === action.id)?.status;
+  const label = leadWords[status === 'waiting' ? 'review' : status ? 'asked' : 'ask'][visit.lang];
+  if (action.isRunningCosts) return null;
+  return (
+    <a href={visit.href(requestPath(slug, action.id))}>
+      {status === 'waiting' ? <strong>{label}</strong> : <small>{label}</small>}
+      <span class="visually-hidden">, {action.title}</span>
+    </a>
+  );
+}
+
 export function ActionsTable({ view }: { readonly view: ProjectView }): VNode {
   const { visit, progress, year } = view;
   const { lang } = visit;
@@ -172,10 +191,11 @@ export function ActionsTable({ view }: { readonly view: ProjectView }): VNode {
         {
           head: w.lastNews,
           text: true,
-          cell: ({ lastNews, silentDays }) => (
+          cell: ({ action, state, lastNews, silentDays }) => (
             <>
               {silentDays ? w.quiet(silentDays) : lastNews?.text}{' '}
-              {lastNews && <small>{formatPartialDate(lastNews.day, lang)}</small>}
+              {lastNews && <small>{formatPartialDate(lastNews.day, lang)}</small>}{' '}
+              {state !== 'dropped' && <LeadLink view={view} action={action} />}
             </>
           ),
         },

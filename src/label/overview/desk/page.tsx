@@ -3,6 +3,7 @@ import { notesSection } from '#intake/parts.tsx';
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
+import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Unknown } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -14,6 +15,7 @@ import { territoryNames } from '../../candidature/candidatures/corrections.queri
 import { deskFrame, NextStep, recordedSteps } from '../../candidature/candidatures/desk.component.tsx';
 import type { RecordedStep } from '../../candidature/candidatures/history.queries.ts';
 import { toTeamAndContact } from '../../candidature/candidatures/mailed.component.ts';
+import { candidatureById } from '../../candidature/candidatures/queries.ts';
 import { RulesBadge, RulesCard } from '../../candidature/dossier/governance/label-request.component.tsx';
 import { DepositList } from '../../candidature/filing/deposit-list.component.tsx';
 import { AreaLink } from '../../core/area-link.component.tsx';
@@ -23,6 +25,7 @@ import { instructionRefusals, instructionWords } from '../../core/office.message
 import { mayInstruct, mayKeepJury } from '../../core/office.permissions.ts';
 import { actionInput, contactsOf, deskOf } from '../../examination/examination/access.page.ts';
 import { changeContact } from '../../examination/examination/contact.actions.ts';
+import { progressSection } from '../../held/project/outcome/component.tsx';
 import { notedCandidature } from '../files-desk.component.ts';
 import { deskActions } from './actions.component.tsx';
 import { OverviewCards } from './cards.component.tsx';
@@ -74,6 +77,7 @@ export const showDesk: Screen = async (visit) => {
     actions: await deskActions(visit, overview),
     body: (
       <>
+        {await progressSection(visit, found(await candidatureById(ctx, file.id)))}
         <OverviewCards visit={visit} overview={overview} />
         <RulesCard lang={lang} request={overview.request} />
         <DepositList visit={visit} slug={file.slug} deposits={overview.deposits} />

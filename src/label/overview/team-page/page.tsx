@@ -42,6 +42,7 @@ import { importLinks } from '../../elsewhere/import/links.component.tsx';
 import { requestWords } from '../../examination/examination/messages.ts';
 import { TeamVisits } from '../../examination/site-visits/plan.component.tsx';
 import { siteVisitsOf } from '../../examination/site-visits/queries.ts';
+import { lastPlanSection } from '../../held/project/outcome/component.tsx';
 import { eventsFor } from '../../model/candidature-steps.rules.ts';
 import { labelChoices } from '../../model/label-request.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
@@ -103,6 +104,7 @@ export const showDossier: Screen = async (visit) => {
             {await documentCards(visit, candidature, progress.plan)}
           </>
         )}
+        {!isWriter && (await lastPlanSection(visit, candidature))}
         {own.below}
         {!isOpen && <Closed visit={visit} candidature={candidature} />}
       </>

@@ -88,6 +88,8 @@ export const otherRoutes: Readonly<Record<string, string>> = {
     'dossier/visites/:id',
   ]),
   ...because('It belongs to the label’s later years.', [
+    'dossier/plan/pilotes/:id',
+    'dossier/plan/publication',
     'renouvellement',
     'suivi',
     'suivi/:id',
