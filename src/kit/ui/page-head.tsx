@@ -1,5 +1,5 @@
 import { type ComponentChildren, isValidElement, type VNode } from 'preact';
-import { inLang, type Lang } from '../base/i18n.ts';
+import type { Lang, Said } from '../base/i18n.ts';
 import { type InArea, isOffered, offered } from '../context/areas.ts';
 import { frameWords } from '../http/messages.ts';
 import type { Visit } from '../http/visit.ts';
@@ -140,11 +140,13 @@ interface TabsProps {
   readonly tabs: readonly Tab[];
   /** Views of one list are small buttons, under the row of tabs. */
   readonly kind?: 'views';
+  /** Tells a page's second row of tabs from its first. */
+  readonly label?: Said;
 }
 
-export function Tabs({ visit, tabs, kind }: TabsProps): VNode {
+export function Tabs({ visit, tabs, kind, label: name = frameWords.tabs }: TabsProps): VNode {
   return (
-    <nav class={kind ? 'list-views no-print' : 'no-print'} aria-label={inLang(frameWords, visit.lang).tabs}>
+    <nav class={kind ? 'list-views no-print' : 'no-print'} aria-label={name[visit.lang]}>
       <ul class="view-tabs">
         {offered(visit.site, tabs).map(({ path, label, count, current = path === visit.path }) => (
           <li key={path}>

@@ -64,6 +64,7 @@ export const projectWords = {
   removal: { fr: 'Retrait du plan', en: 'Removed from the plan' },
   label: { fr: 'Page du label', en: 'The label’s page' },
   audit: { fr: 'Audit du label', en: 'The label’s audit' },
+  years: { fr: 'Années', en: 'Years' },
   allYears: { fr: 'Tout le plan', en: 'The whole plan' },
   onCourse: { fr: 'Actions qui avancent comme prévu', en: 'Actions on course' },
   outOf: { fr: (total: string) => `sur ${total}`, en: (total: string) => `of ${total}` },

@@ -64,7 +64,7 @@ function Overview({ view }: { readonly view: ProjectView }): VNode {
   return (
     <>
       <Figures view={view} />
-      <Tabs visit={visit} tabs={years} kind="views" />
+      <Tabs visit={visit} tabs={years} kind="views" label={projectWords.years} />
       <ActionsTable view={view} />
       <FundersTable view={view} />
     </>
