@@ -68,25 +68,28 @@ onEmpty(
     });
     const paths = new Set<string>();
     for (const tab of [
-      'tasks',
-      'pieces',
+      'territory',
+      'plan',
       'governance',
-      'wholeDraft',
       'support',
       'commitments',
+      'answers',
+      'figures',
+      'pieces',
       'people',
       'owners',
-      'sending',
+      'documents',
+      'check',
       'outcome',
+      'overview',
       'progress',
     ] as const) {
       await anna.follow(dossierNavWords[tab].fr);
       for (const link of anna.root.querySelectorAll('main a[href^="/"]'))
         paths.add(link.getAttribute('href') ?? '');
     }
-    for (const path of paths) if (!/\.(pdf|docx|zip)$/.test(path)) await anna.open(path);
+    for (const path of paths) if (!/\.(pdf|docx|zip|pptx|xlsx|csv)$/.test(path)) await anna.open(path);
     await anna.open([...paths].find((path) => path.endsWith('/chiffres/emplois')) ?? '');
-    await anna.follow(dossierWords.figureNew.fr);
     anna.sees(dossierWords.figureIsPrivate.fr);
   },
 );

@@ -28,7 +28,7 @@ import { uploadPath } from '../../candidature/dossier/word/access.page.ts';
 import { deadlineText } from '../../candidature/drafting/frame.page.tsx';
 import { type DraftProgress, draftProgress } from '../../candidature/drafting/progress.queries.ts';
 import { filedStages, isSentElsewhere } from '../../candidature/drafting/stages.component.ts';
-import { firstLeft, readSteps } from '../../candidature/drafting/steps.component.ts';
+import { firstLeft, readSteps, type Step } from '../../candidature/drafting/steps.component.ts';
 import { dossierLinks } from '../../candidature/drafting/tabs.component.tsx';
 import { AreaLink } from '../../core/area-link.component.tsx';
 import { awaitedWords } from '../../core/awaited-requests.messages.ts';
@@ -71,10 +71,6 @@ export const showDossier: Screen = async (visit) => {
     : await (candidature.isExternal ? externalParts : examinationParts)(visit, candidature, progress);
   const deadline = await deadlineText(visit, candidature);
   const next = firstLeft(steps) ?? { path: checkPath(candidature), label: dossierNavWords.sending[lang] };
-  const toRead = steps.map((step) => ({
-    ...step,
-    action: { ...step.action, label: teamPageWords.see[lang] },
-  }));
   return page(visit, {
     ...frame,
     crumbs: dossierFrame(lang, candidature).crumbs.slice(0, 1),
@@ -100,7 +96,11 @@ export const showDossier: Screen = async (visit) => {
         {own.above}
         {standing !== 'historical' && (
           <>
-            <StepCards visit={visit} steps={isOpen ? steps : toRead} progress={progress} />
+            <StepCards
+              visit={visit}
+              steps={isOpen ? steps : readOnly(visit, candidature, steps)}
+              progress={progress}
+            />
             {await documentCards(visit, candidature, progress.plan)}
           </>
         )}
@@ -111,6 +111,19 @@ export const showDossier: Screen = async (visit) => {
     ),
   });
 };
+
+/** Once the dossier cannot change, a step leads only to its tab. */
+function readOnly(visit: Visit, candidature: Candidature, steps: readonly Step[]): Step[] {
+  const { tabs } = dossierLinks(visit, candidature);
+  return steps.map((step) => ({
+    ...step,
+    lines: step.lines.filter((line) => typeof line === 'string'),
+    action: {
+      path: tabs.find(({ key }) => key === step.key)?.path ?? step.action.path,
+      label: teamPageWords.see[visit.lang],
+    },
+  }));
+}
 
 /** What the page has for one kind of call. */
 interface OwnParts {
