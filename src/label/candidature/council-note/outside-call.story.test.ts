@@ -62,5 +62,5 @@ onPeople('an application to an outside call warns of its vote, then files the ex
   const { number } = await storedRow(world, 'council.register_number');
   assert.ok(pdfText(files[0]).includes(`${number}, ${assembly}`));
   const { root } = await lead.get(`${dossier}/suivi`);
-  assert.equal(root.querySelector('.dossier-pages [aria-current]')?.text, dossierNavWords.progress.fr);
+  assert.equal(root.querySelector('.view-tabs [aria-current]')?.text, dossierNavWords.overview.fr);
 });
