@@ -159,7 +159,7 @@ export async function readWrittenPart(
 }
 
 /** The figures that the draft presents, and all those that it keeps for itself. */
-export async function chosenFigures(
+async function chosenFigures(
   ctx: Ctx,
   candidatureId: string,
   draft: SavedDraft,
