@@ -130,6 +130,7 @@ export const withdrawals: readonly Obligation[] = [
   byState({ name: 'events/not_deleted', label: said('Événement supprimé', 'Deleted event'), table: 'events.event', named: 'title', shown: "state <> 'draft'", set: "state = 'draft'" }),
   byState({ name: 'events/not_cancelled', label: said('Événement annulé', 'Cancelled event'), table: 'events.event', named: 'title', shown: "state = 'published'", set: "state = 'cancelled', revision = revision + 1" }),
   byState({ name: 'label.announcement', label: said('Page de candidature', 'Application’s page'), table: 'label.announcement', id: 'candidature_id', shown: 'published is not null', set: 'published = null, published_at = null' }),
+  byState({ name: 'label.plan/progress', label: said('Avancement d’un projet', 'Project’s progress'), table: 'label.plan', id: 'candidature_id', shown: 'is_progress_public', set: 'is_progress_public = false' }),
   byState({ name: 'council.item_slides', label: said('Diapositives', 'Slides'), table: 'council.item_slides', id: 'item_id', shown: 'is_public', set: 'is_public = false' }),
   byState({ name: 'site.post_image', label: said('Image', 'Picture'), table: 'site.post_image', shown: 'post_id is not null' }),
   byCorrection('register/directory_version', 'register.publication', 'id', said('Version de l’annuaire', 'Version of the directory')),
