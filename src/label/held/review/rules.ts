@@ -35,9 +35,17 @@ export function gapCells(forecast: Value, outcome: Value): [Cell, Cell] {
   return [exactValue(gap, 'cents'), forecast.amount === 0 ? null : share];
 }
 
+/** Its acronyms, and its longer words that have a capital. */
+function properNouns(text: string): Set<string> {
+  return new Set(text.match(/\p{Lu}{3,}(?!\p{L})|\p{Lu}\p{L}{3,}/gu)?.map(foldedText));
+}
+
+/** « Durand » is enough for « Groupe Durand SA ». */
 function mentions(text: string, names: readonly string[]): boolean {
-  const words = ` ${foldedText(text)} `;
-  return names.some((name) => words.includes(` ${foldedText(name)} `));
+  const [words, nouns] = [` ${foldedText(text)} `, properNouns(text)];
+  return names.some(
+    (name) => words.includes(` ${foldedText(name)} `) || !nouns.isDisjointFrom(properNouns(name)),
+  );
 }
 
 /** A funder who may not be named has a blank name, and a text that names one is blank. The sums stay the same. */
