@@ -11,7 +11,7 @@ import type { LabelTables } from '../../model/tables.ts';
 import { commitmentFacts, copiedFact, type Delivery } from '../follow-up/commitment-facts.rules.ts';
 import { copiedReport } from '../follow-up/progress.rules.ts';
 import { type Followed, readFollowUp } from '../follow-up/queries.ts';
-import { readOutcome } from '../project/outcome/queries.ts';
+import { followedPlanId, readOutcome } from '../project/outcome/queries.ts';
 import { withLaterFigures } from './figures.queries.ts';
 
 /**
@@ -47,7 +47,8 @@ export async function copyBefore(ctx: Pick<Ctx, 'db'>, candidatureId: string): P
 export async function copyAfter(ctx: Ctx, candidature: Candidature): Promise<AuditCopy> {
   const { toFreeze } = await readWrittenPart(ctx, candidature);
   const followed = await readFollowUp(ctx, candidature.id);
-  const plan = await readOutcome(ctx, candidature.id, civilDay(ctx.now()));
+  const today = civilDay(ctx.now());
+  const plan = await readOutcome(ctx, await followedPlanId(ctx, candidature.id, today), today);
   return {
     at: ctx.now().toISOString(),
     deposit: null,

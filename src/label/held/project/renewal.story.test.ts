@@ -10,6 +10,8 @@ import { onEmpty, onPeople, type World } from '../../../../test/harness/world.ts
 import { findCandidature } from '../../candidature/candidatures/queries.ts';
 import { readPlan } from '../../candidature/plan/queries.ts';
 import { externalWords } from '../../elsewhere/external/messages.ts';
+import { copyAfter } from '../audits/queries.ts';
+import { territoryReview } from '../review/queries.ts';
 import { actionStateNames } from './messages.ts';
 import { outcomeWords } from './outcome/messages.ts';
 
@@ -68,6 +70,15 @@ onPeople(
     await sqlOn(world, `update label.candidature set state = 'advised' where id = $1`, [id]);
     const desk = await (await life.as('office')).get(`/instruction/${page.path.split('/')[2]}`);
     desk.row(outcomeWords.lastPlan, 'Accélérateur industriel').shows('25 / 24');
+
+    // Once it is granted, an audit reads the new plan, and that year's report the one that has its spending.
+    await stepOn(world, 'essai', 'renewed', { until: '2032-01-01' });
+    const label = (await findCandidature(world.ctx, 'essai')) ?? assert.fail();
+    assert.equal((await copyAfter(world.ctx, label)).plan?.rows.length, 4);
+    await addNews(world, { day: life.today, subjectId: planId('Ouvrir le totem'), year: 2028, cents: 900 });
+    const reviewed = async (year: number): Promise<string | undefined> =>
+      (await territoryReview(world.ctx, label.organisationId, year, false))?.candidatureId;
+    assert.deepEqual([await reviewed(2028), await reviewed(2029)], [label.id, id]);
   },
 );
 

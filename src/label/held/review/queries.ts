@@ -10,6 +10,7 @@ import { readNews } from '../../candidature/plan/news.queries.ts';
 import { effectOf } from '../../model/label-on.rules.ts';
 import { yearOf } from '../project/progress.rules.ts';
 import { readPlanProgress } from '../project/queries.ts';
+import { progressSums } from '../project/sums.rules.ts';
 import { coversYear, type PlanReview, publicProgress, reviewDay } from './rules.ts';
 
 /** The years of a label that has ended are still reviewed. */
@@ -26,7 +27,7 @@ export async function readReview(ctx: Ctx, candidatureId: string, year: number):
   return { candidatureId, year, progress, accounts };
 }
 
-/** Of the territory's latest label whose plan has actions and covers the year. Rehearsals are left out. */
+/** Of the territory's latest label whose plan has actions and covers the year, or of an earlier one if only that has the year's spending. Rehearsals are left out. */
 export async function territoryReview(
   ctx: Ctx,
   organisationId: string,
@@ -42,9 +43,10 @@ export async function territoryReview(
     const since = await labelDate(ctx, candidature);
     if (since && yearOf(since) <= year) labels.push({ id: candidature.id, since });
   }
+  const reviews: PlanReview[] = [];
   for (const { id } of labels.toSorted((a, b) => b.since.localeCompare(a.since))) {
     const review = await readReview(ctx, id, year);
-    if (review.accounts.actions.length > 0 && coversYear(review)) return review;
+    if (review.accounts.actions.length > 0 && coversYear(review)) reviews.push(review);
   }
-  return null;
+  return reviews.find(({ accounts }) => progressSums(accounts, year).spent.amount) ?? reviews[0] ?? null;
 }
