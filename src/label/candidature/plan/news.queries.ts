@@ -12,7 +12,7 @@ export async function readNews(ctx: Pick<Ctx, 'db'>, candidatureId: string): Pro
   return rows;
 }
 
-/** By the funding line's id, up to `day` if it is given. A line that names an award has that award's payments. */
+/** By the funding line's id, up to `day` if it is given. The first line that names an award has that award's payments. */
 export async function readReceipts(
   ctx: Pick<Ctx, 'db'> & Partial<Pick<Ctx, 'data'>>,
   candidatureId: string,
@@ -26,7 +26,8 @@ export async function readReceipts(
   for (const [id, all] of Map.groupBy(news, ({ subjectId }) => subjectId ?? '')) {
     const awardId = all.at(-1)?.awardId ?? null;
     const typed = awardId ? [] : all.filter((one) => one.day <= day);
-    const byYear = (awardId && (await paidBy?.(ctx, awardId, day))) || amountsByYear(typed);
+    const isNew = awardId && ![...receipts.values()].some((one) => one.awardId === awardId);
+    const byYear = (isNew && (await paidBy?.(ctx, awardId, day))) || amountsByYear(typed);
     receipts.set(id, { awardId, day: typed.at(-1)?.day ?? null, byYear });
   }
   return receipts;

@@ -70,6 +70,12 @@ function removalDay({ news, day }: Records, current: readonly { id: string }[], 
   return removal <= day ? removal : null;
 }
 
+/** When an action came into the filed plan: its first news is then the reason for adding it. */
+function additionDay({ filed, news }: Records, id: string): string | null {
+  const first = filed && !byId(filed.actions, id) ? news.find((one) => one.subjectId === id) : undefined;
+  return first?.kind === 'change' && first.state === null ? first.day : null;
+}
+
 function yearAmounts(
   records: Records,
   amounts: { readonly filed: PlanAmount | undefined; readonly planned: PlanAmount },
@@ -114,9 +120,9 @@ function openState({ start, end }: PlanAction, said: News | undefined, day: stri
   return isPast(start) ? 'underWay' : 'upcoming';
 }
 
-/** An action that is dropped after its start may have spent something that year. Until that is known, the year keeps its cost. */
+/** An action that is dropped after its start may have spent something that year, and a funder that withdraws may have paid. Until that is known, the year keeps its amount. */
 function costEnd(
-  { start }: PlanAction,
+  start: PartialDate | null,
   spent: ReadonlyMap<number, number | null>,
   ended: PartialDate | null,
 ): PartialDate | null {
@@ -140,7 +146,10 @@ function actionProgress(
   // An action without a start is expected to give news from the label on.
   const hasBegun = state === 'underWay' || state === 'late' || (state === 'upcoming' && !action.start);
   const start = said?.state === 'underWay' ? null : action.start && earliestDay(action.start);
-  const quietSince = [since, start, last?.day].filter(Boolean).toSorted().at(-1);
+  const quietSince = [since, additionDay(records, action.id), start, last?.day]
+    .filter(Boolean)
+    .toSorted()
+    .at(-1);
   const quietDays = quietSince && hasBegun && !action.isRunningCosts ? daysBetween(quietSince, day) : 0;
   const silentDays = quietDays > silenceDays ? quietDays : null;
   const filed = byId(records.filed?.actions, action.id);
@@ -155,7 +164,7 @@ function actionProgress(
       records,
       { filed: filed?.cost, planned: action.cost },
       spent,
-      costEnd(action, spent, ended),
+      costEnd(action.start, spent, ended),
     ),
     targets: targets
       .filter(({ actionId }) => actionId === action.id)
@@ -190,7 +199,12 @@ function funderProgress(records: Records, line: FundingLine): FunderProgress {
     line,
     filed,
     isWithdrawn: ended !== null,
-    years: yearAmounts(records, { filed: filed?.amount, planned: amount }, actual, ended),
+    years: yearAmounts(
+      records,
+      { filed: filed?.amount, planned: amount },
+      actual,
+      broken ? ended : costEnd(null, actual, ended),
+    ),
     undatedCents: isPaid && amount.totalCents === null ? null : rest,
     awardId: receipts?.awardId ?? null,
   };
@@ -210,14 +224,19 @@ export function planProgress(given: ProgressRecords): PlanProgress {
   const years = [...new Set(all)].toSorted((a, b) => a - b);
   const records = { ...given, years, known };
   const goneActions = removed.flatMap((edit) => (edit.kind === 'action' ? edit.action : []));
-  const actions = followedRows(records, current.actions, filed?.actions, goneActions);
+  const actions = followedRows(records, current.actions, filed?.actions, goneActions).filter(
+    ({ id }) => (additionDay(records, id) ?? day) <= day,
+  );
   const lines = followedRows(records, current.funding, filed?.funding, removed.flatMap(removedLine));
   const leftWithAction = (filed?.targets ?? []).filter(
     ({ actionId }) => actionId && !byId(current.actions, actionId),
   );
   const targets = followedRows(records, current.targets, leftWithAction);
   const nameOf = (id: string): string | null =>
-    byId(actions, id)?.title ?? byId(lines, id)?.funder ?? byId(targets, id)?.wording ?? null;
+    byId(actions, id)?.title ??
+    byId(lines, id)?.funder ??
+    byId([...targets, ...(filed?.targets ?? [])], id)?.wording ??
+    null;
   return {
     day,
     years,

@@ -1,5 +1,8 @@
 import assert from 'node:assert/strict';
 import { valueText } from '#kit/blocks/value.ts';
+import { finishRestore } from '#site/restore/finish.actions.ts';
+import { readObligations } from '#site/restore/queries.ts';
+import { neverRestored } from '#site/restore/rules.ts';
 import { addFirstYear, addNews, labelWithPlan, planId } from '../../../../test/harness/followed-plan.ts';
 import { labelId } from '../../../../test/harness/label-life.ts';
 import { sqlOn } from '../../../../test/harness/other-file.ts';
@@ -13,6 +16,7 @@ import { planWords, recordWords } from '../../candidature/plan/page.messages.ts'
 import { readPlan } from '../../candidature/plan/queries.ts';
 import { externalWords } from '../../elsewhere/external/messages.ts';
 import { actionStateNames, newsRefusals, newsWords, projectWords as w } from './messages.ts';
+import { publicationPath } from './paths.rules.ts';
 import { readPlanProgress } from './queries.ts';
 import { progressSums } from './sums.rules.ts';
 
@@ -124,7 +128,9 @@ async function secondYear(lead: Visitor): Promise<void> {
     ...about(client, { state: 'dropped' }),
   });
   assert.deepEqual(Object.values(refused.refusals(newsRefusals)), ['DROPPED_WITHOUT_REASON']);
-  const page = await lead.send(refused.form(w.save), about(client, { text: 'Aucun acheteur.' }));
+  const unsaid = await lead.send(refused.form(w.save), about(client, { text: 'Aucun acheteur.' }));
+  unsaid.row(w.funders, 'L’État').cell(w.received).is('non connu');
+  const page = await takeStock(lead, typed('received', { 'L’État': 0 }));
   agrees(page, spent2028, paid2028);
   hasState(page, client, 'dropped');
   hasState(page, totem, 'done');
@@ -259,7 +265,9 @@ story('a line that names an award takes the fund’s payments', async (world) =>
      group by award_id order by cents desc limit 1`,
   );
   assert.ok(award);
-  await addNews(world, { kind: 'funding', day: life.today, subjectId: planId('L’État'), awardId: award.id });
+  // Two lines that share an award do not double it.
+  for (const name of ['L’État', 'La Région'])
+    await addNews(world, { kind: 'funding', day: life.today, subjectId: planId(name), awardId: award.id });
   const progress = await readPlanProgress(world.ctx, labelId, life.today);
   const funders = progress.funders.filter(({ awardId }) => awardId);
   assert.equal(progressSums({ ...progress, funders }, null).received.amount, award.cents);
@@ -268,4 +276,13 @@ story('a line that names an award takes the fund’s payments', async (world) =>
   assert.equal(form.root.querySelector(`[name=received-${planId('L’État')}]`), null);
   (await lead.send(form.form(w.save))).row(w.funders, 'L’État').shows(w.fromFund);
   (await takeStock(lead, about('L’État', { award: '' }))).row(w.funders, 'L’État').lacks(w.fromFund);
+});
+
+onPeople('a restore does not publish again the progress that was withdrawn since', async (world) => {
+  const lead = await (await labelWithPlan(world)).as('lead');
+  const withdrawn = await readObligations(world.ctx, neverRestored);
+  await lead.send((await lead.get(publicationPath('essai'))).form(w.save), { isPublic: true });
+  const found = [{ ...withdrawn, at: 0, seq: 1 }];
+  await finishRestore(world.ctx, { backupAt: world.ctx.now(), seq: 0, found, mode: 'live' });
+  assert.equal((await storedRow(world, 'label.plan'))['is_progress_public'], false);
 });

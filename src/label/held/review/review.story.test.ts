@@ -5,9 +5,10 @@ import { addFirstYear, addNews, labelWithPlan, planId } from '../../../../test/h
 import type { LabelLife } from '../../../../test/harness/label-life.ts';
 import { canReadPdf, pdfText } from '../../../../test/harness/pdf-text.ts';
 import { publishReport } from '../../../../test/harness/report-steps.ts';
-import { samplePlan } from '../../../../test/harness/sample-plan.ts';
+import { sampleLine, samplePlan } from '../../../../test/harness/sample-plan.ts';
 import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../../test/harness/world.ts';
+import { planWords, recordWords } from '../../candidature/plan/page.messages.ts';
 import { reviewPath } from './buttons.component.tsx';
 import { reviewWords as w } from './messages.ts';
 
@@ -149,4 +150,39 @@ onPeople('a report publishes the review, and a correction shows in its next edit
   );
   await lead.post(`${reports}/2027/retrait`, { reason: 'À reprendre' });
   (await reader.get('/candidatures/essai')).lacks('Ouvrir le totem');
+});
+
+onPeople('a reason that gives a part of an unnamed funder’s name is withheld', async (world) => {
+  const funding = [...samplePlan.funding, sampleLine('Groupe Durand SA'), sampleLine('BNP Paribas')];
+  const life = await labelWithPlan(world, { ...samplePlan, funding });
+  await life.on('2028-01-05');
+  const texts = ['Durand ne paiera pas.', 'Refus de la BNP.', 'Le groupe de travail y renonce.'];
+  for (const [rank, text] of texts.entries())
+    await addNews(world, {
+      day: '2027-12-20',
+      subjectId: planId(samplePlan.actions[rank].id),
+      state: 'dropped',
+      text,
+    });
+  const lead = await life.as('lead');
+  const review = (await lead.get(reviewPath('essai', 2027))).shows(texts[2]);
+  const talk = zippedText(await lead.download(reviewPath('essai', 2027, 'pptx')), /slide\d/i);
+  assert.doesNotMatch(review.text + talk, /Durand|BNP/);
+});
+
+onPeople('an added action counts from its day, and a removed target is named', async (world) => {
+  const life = await yearLater(world);
+  await life.on('2028-10-02');
+  const lead = await life.as('lead');
+  const plan = '/candidatures/essai/dossier/plan';
+  const form = (await lead.follow(await lead.get(plan), planWords.addAction)).form(planWords.save);
+  await lead.send(form, { title: 'École', 2029: '50000', reason: 'Demande.' });
+  const target = await lead.get(`${plan}/${planId('null/champions')}`);
+  await lead.send(target.form(recordWords.remove), { why: 'Trop haut.' });
+  (await lead.get(reviewPath('essai', 2027))).shows(w.onCourse.fr(2, 5)).lacks('École');
+  hasRows(
+    await lead.get(reviewPath('essai', 2028)),
+    'École (ajout)|À venir|–|–',
+    'champions|2 octobre 2028|Trop haut.',
+  );
 });
