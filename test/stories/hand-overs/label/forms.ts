@@ -191,7 +191,7 @@ export const forms = {
       owner: marked('Club Dahlia', pledge),
       kind: unmarked('Only a result has a target.', 'result'),
       target_indicator: marked('emplois', pledge, '63 941 (emplois)'),
-      target_value: marked('63 941', pledge),
+      target_value: marked('63 941', examinersAnd('committee', 'mission', 'council')),
     },
   },
   invitation: {

@@ -89,6 +89,7 @@ export const otherRoutes: Readonly<Record<string, string>> = {
   ]),
   ...because('It belongs to the label’s later years.', [
     'dossier/plan/pilotes/:id',
+    'dossier/plan/point',
     'dossier/plan/publication',
     'renouvellement',
     'suivi',
