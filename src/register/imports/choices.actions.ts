@@ -95,8 +95,10 @@ export function thisYear(ctx: Ctx): number {
   return Number(civilDay(ctx.now()).slice(0, 4));
 }
 
-/** What this territory's lists of actors may hold. */
-export async function actorsTargetOf(ctx: Ctx): Promise<ImportTarget> {
+/** What this territory's lists of actors may hold. `published` is the date of the list's source. */
+export async function actorsTargetOf(ctx: Ctx, published?: string | null): Promise<ImportTarget> {
+  // Until April, a list's figures are most often last year's.
+  const latest = thisYear(ctx) - Number(civilDay(ctx.now()).slice(5) < '04');
   return actorsTarget({
     names: importFieldNames,
     indicators: importedIndicators(await readIndicators(ctx.db, ctx.territory)).filter(
@@ -105,7 +107,6 @@ export async function actorsTargetOf(ctx: Ctx): Promise<ImportTarget> {
     fields: await actorFields(ctx),
     leftOver: await leftOverColumns(ctx),
     thisYear: thisYear(ctx),
-    // Until April, a list's figures are most often last year's.
-    usualYear: thisYear(ctx) - Number(civilDay(ctx.now()).slice(5) < '04'),
+    usualYear: Math.min(latest, Number(published?.slice(0, 4) || latest)),
   });
 }

@@ -56,7 +56,7 @@ import { importCrumbs, importsPath, ownImport } from './layout.page.tsx';
 import { askLinkTargets, proposeLinks } from './links/questions.page.ts';
 import { applyAsPreviewed, previewAsks } from './national/apply.page.ts';
 import { nationalWords } from './national/messages.ts';
-import { nationalParts, saveSentSource, sourceFields } from './national/source.page.tsx';
+import { nationalParts, saveSentSource, sourceFields, withSourceYear } from './national/source.page.tsx';
 import { finalColumns, withLeftOver, withPrivateColumns } from './new-columns.rules.ts';
 import { perimeterOffer } from './perimeter/offer.page.tsx';
 import { askPerimeter } from './perimeter/questions.rules.ts';
@@ -92,7 +92,7 @@ async function ownDraft(visit: Visit): Promise<Draft> {
   return {
     one,
     made: made && withoutGain(made),
-    actors: await actorsTargetOf(visit.ctx),
+    actors: await actorsTargetOf(visit.ctx, one.source.published),
     earlier: await earlierChoices(visit.ctx, one),
   };
 }
@@ -320,12 +320,13 @@ function answersOf(target: ImportTarget, form: Form): Choices['answers'] {
 
 /** POST: asks what is still open, or reads every row with these choices and shows the preview. Nothing enters the register. */
 export const postColumns: Screen = async (visit) => {
-  const form = await visit.form();
-  const sourceFaults = sourceFields.some((name) => name in form.values)
-    ? await saveSentSource(visit, await ownImport(visit), (name) => form.text(name))
-    : [];
+  const sent = await visit.form();
+  const before = sourceFields.some((name) => name in sent.values) && (await ownImport(visit));
+  const sourceFaults = before ? await saveSentSource(visit, before, (name) => sent.text(name)) : [];
   const draft = await ownDraft(visit);
   const { one, actors, earlier } = draft;
+  const isRedated = before && !skipsPage(sent) && before.source.published !== one.source.published;
+  const form = isRedated ? withSourceYear(sent, one.source.published) : sent;
   if (one.seen.sheets.length === 0) return redirect(visit, `${importsPath}/${one.id}`);
   if (changesSeparator(form) && mayImport(one.state, 'judge')) return changeSeparator(visit, one, form);
   const named = form.text('contenu') || (hasColumns(form) ? actors.name : null);
@@ -377,7 +378,12 @@ export const postColumns: Screen = async (visit) => {
 
 /** The page of choices, as the answer to an upload that leaves questions open. */
 export async function refuseUpload(visit: Visit, one: ImportNow, review: Review): Promise<Response> {
-  const draft = { one, actors: await actorsTargetOf(visit.ctx), earlier: [], made: null };
+  const draft = {
+    one,
+    actors: await actorsTargetOf(visit.ctx, one.source.published),
+    earlier: [],
+    made: null,
+  };
   return draw(visit, draft, review, { faults: faultsOf(review), sent: formOf(new URLSearchParams()) });
 }
 

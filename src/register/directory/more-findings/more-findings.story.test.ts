@@ -61,6 +61,22 @@ onPeople(
   },
 );
 
+for (const [published, year] of [
+  ['2024', '2024'],
+  ['', '2026'],
+])
+  onPeople(`undated figures are of ${year} when the source’s date is “${published}”`, async (world) => {
+    const lead = await leadInGrenoble(world);
+    const rows = nationalCompanies(10).map((one) => [...one, 12, '€1m'].join(';'));
+    const questions = await sendOwnFile(lead, ['Nom;Ville;Effectif;Total levé', ...rows].join('\n'));
+    await lead.send(questions.form(nationalWords.import), { ...source, 'source-published': published });
+    const { state, columns } = await storedRow(world, 'register.import', {});
+    assert.deepEqual(
+      [state, ...columns.flatMap(({ figure }) => figure?.year ?? [])],
+      ['applied', year, year],
+    );
+  });
+
 onPeople('a neighbour joins the perimeter with its rows, and the list stays one list', async (world) => {
   const lead = await leadInGrenoble(world);
   const page = await lead.follow(await imported(lead), nationalWords.findings);
