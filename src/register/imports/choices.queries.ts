@@ -23,13 +23,22 @@ export interface EarlierChoices extends Choices {
   readonly id?: string;
   readonly at: Date;
   readonly isSameSource: boolean;
+  /** The date of its source. */
+  readonly published?: string | null;
 }
 
 /** What the territory chose for the imports that it applied and did not undo, latest first. */
 export async function earlierChoices(ctx: Reader, { id, source }: ImportNow): Promise<EarlierChoices[]> {
   const words = sourceWords(source);
-  const { rows } = await sql<{ id: string; choices: Choices; at: Date; title: string; publisher: string }>`
-    select i.id, c.choices, c.at, i.source_title as title, i.source_publisher as publisher
+  const { rows } = await sql<{
+    id: string;
+    choices: Choices;
+    at: Date;
+    title: string;
+    publisher: string;
+    published: string | null;
+  }>`
+    select i.id, c.choices, c.at, i.source_title as title, i.source_publisher as publisher, i.source_published as published
     from register.import_choice as c join register.import as i on i.id = c.import_id
     where ${owned(ctx, 'c')} and i.id <> ${id}::uuid and i.state = 'applied'
       and not exists (select from register.import_choice as later where later.import_id = i.id and later.rank > c.rank)
@@ -50,6 +59,7 @@ export async function earlierChoices(ctx: Reader, { id, source }: ImportNow): Pr
       ...row.choices,
       id: row.id,
       at: row.at,
+      published: row.published,
       isSameSource: sourceWords(row) === words,
     })),
     ...mappings.rows.map(({ columns, kind, inclusion, at }) => ({

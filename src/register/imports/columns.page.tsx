@@ -189,7 +189,10 @@ async function shownReview(
   const replaced = correctedList(answers) ?? answers[replacesField];
   const last = replaced && earlier.find(({ id }) => id === replaced);
   if (!last) return review;
-  const carried = carriedAnswers(last, file.choices.columns, visit.ctx.now().getTime() - last.at.getTime());
+  // A version that is dated another year does not take the years of the last one's figures.
+  const [was, is] = [last.published, one.source.published].map((day) => day?.slice(0, 4));
+  const age = was && is && was !== is ? Infinity : visit.ctx.now().getTime() - last.at.getTime();
+  const carried = carriedAnswers(last, file.choices.columns, age);
   const differs = review.questions.asked.some(
     ({ name, answer, isSuggested }) => name in carried && !(isSuggested && answer === carried[name]),
   );
