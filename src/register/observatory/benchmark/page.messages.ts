@@ -75,9 +75,12 @@ export const comparisonWords = {
     fr: (list: string) => `Secteurs et mots-clés de ${list}`,
     en: (list: string) => `Sectors and tags in ${list}`,
   },
-  noSpeciality: {
-    fr: 'Aucune spécialité : aucun secteur n’est assez présent ici pour que le hasard ne l’explique pas.',
-    en: 'No speciality: no sector is so frequent here that chance could not explain it.',
+  noSpeciality: { fr: 'Aucune spécialité n’est établie.', en: 'No speciality is established.' },
+  nearSpeciality: {
+    fr: (name: string, own: string, all: string, tried: number) =>
+      `Le secteur « ${name} » est plus présent ici (${own}, contre ${all} en France), et vous pouvez citer ces chiffres. Mais parmi tous les secteurs et mots-clés essayés (${tried}), Totem ne peut pas exclure que le hasard donne un tel écart.`,
+    en: (name: string, own: string, all: string, tried: number) =>
+      `The sector “${name}” is more frequent here (${own}, against ${all} in France), and you may quote these figures. But among all the sectors and tags tried (${tried}), Totem cannot rule out that chance gave such a gap.`,
   },
   speciality: { fr: 'spécialité', en: 'speciality' },
   sector: { fr: 'Secteur', en: 'Sector' },

@@ -27,7 +27,7 @@ import { peersForm } from './peers.page.ts';
 import { peersOf } from './peers.rules.ts';
 import { chosenPeers, readComparisons } from './queries.ts';
 import { rareTags, specialitiesOf, tagShares } from './specialities.rules.ts';
-import { standingText } from './standing.component.ts';
+import { noSpecialityText, standingText } from './standing.component.ts';
 import { tagName } from './tags.rules.ts';
 import { numberText } from './words.rules.ts';
 
@@ -165,7 +165,7 @@ function Sectors({ comparison, lang }: ListProps): VNode {
   return (
     <>
       <h3>{w.sectors}</h3>
-      {special.size === 0 && <p>{w.noSpeciality}</p>}
+      {special.size === 0 && <p>{noSpecialityText([comparison], lang)}</p>}
       <DataTable
         caption={w.sectorsOf(listName(comparison)[lang])}
         hideCaption

@@ -53,16 +53,25 @@ function isFirstOfFamily(one: TagShare, at: number, all: readonly TagShare[]): b
   return all.findIndex(({ tag }) => tag.family === one.tag.family) === at;
 }
 
-/** The least likely first, and one for each family of tags. */
-export function specialitiesOf(tags: readonly Tag[], own: Tally, country: Tally): TagShare[] {
+/** The tags that are much more frequent here, whether or not chance explains it. The least likely first. */
+export function frequentTags(
+  tags: readonly Tag[],
+  own: Tally,
+  country: Tally,
+): (TagShare & { chance: number })[] {
   return tagShares(tags, own, country)
     .filter(({ count, ratio }) => count >= taggedMin && ratio >= ratioMin)
     .map((one) => ({
       ...one,
       chance: chanceOfAtLeast(one.count, own.companies, one.total, country.companies),
     }))
+    .sort((a, b) => a.chance - b.chance);
+}
+
+/** One for each family of tags. */
+export function specialitiesOf(tags: readonly Tag[], own: Tally, country: Tally): TagShare[] {
+  return frequentTags(tags, own, country)
     .filter(({ chance }) => chance < chanceMax(tags))
-    .sort((a, b) => a.chance - b.chance)
     .filter(isFirstOfFamily);
 }
 

@@ -9,7 +9,7 @@ import { apiAs } from '../../../../test/harness/api-client.ts';
 import { findingCard as cardOf } from '../../../../test/harness/finding-steps.ts';
 import { importLines } from '../../../../test/harness/link-steps.ts';
 import { leadInGrenoble } from '../../../../test/harness/list-versions.ts';
-import { importPublicList, nationalList } from '../../../../test/harness/national-list.ts';
+import { importPublicList, nationalCompanies, nationalList } from '../../../../test/harness/national-list.ts';
 import { pdfText } from '../../../../test/harness/pdf-text.ts';
 import { draftReport, publishReport } from '../../../../test/harness/report-steps.ts';
 import type { SeenPart } from '../../../../test/harness/seen-part.ts';
@@ -20,6 +20,7 @@ import { rowsOf, save } from '../../../../test/harness/table-steps.ts';
 import { territoryLead } from '../../../../test/harness/territories.ts';
 import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../../test/harness/world.ts';
+import { comparisonWords } from '../benchmark/page.messages.ts';
 import { findingsPath, pictureFilePath, publicFindingPath } from './kept.rules.ts';
 import { findingRefusals, findingWords as w, withdrawalWords } from './messages.ts';
 import { proposedFindings } from './proposals.queries.ts';
@@ -195,8 +196,13 @@ onPeople('a report and a mailing take a kept finding, and a published report kee
 
 onPeople('a territory with a national list and no speciality is told so', async (world) => {
   const lead = await leadInGrenoble(world);
-  await importPublicList(lead, nationalList(0));
-  (await lead.get(findingsPath)).shows(w.noSpeciality).lacks(w.noList);
+  // Half of the ten local companies are in robotics, and a sixth of the others: too few to rule out chance.
+  const rows = nationalCompanies(10).map((one, at) => [...one, at < 5 || at >= 110 ? 'robotics' : 'health']);
+  await importPublicList(lead, ['Nom;Ville;Secteur', ...rows.map((row) => row.join(';'))].join('\n'));
+  const page = (await lead.get(findingsPath)).lacks(w.noList);
+  assert.ok(page.text.indexOf(w.keep.fr) < page.text.indexOf(comparisonWords.noSpeciality.fr));
+  for (const one of [page, await lead.follow(page, w.counts)])
+    one.shows(comparisonWords.noSpeciality, '« Robotique » est plus présent ici (50 %, contre 19 %');
 });
 
 onPeople('a kept speciality names its sector, which the landscape’s file lists first', async (world) => {

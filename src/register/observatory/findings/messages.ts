@@ -86,10 +86,6 @@ export const findingWords = {
     en: 'To know your rank and your specialities, import a list of companies that covers the whole of France.',
   },
   importList: { fr: 'Importer une liste', en: 'Import a list' },
-  noSpeciality: {
-    fr: 'Aucune spécialité ne ressort de vos listes nationales : aucun secteur n’a ici au moins cinq entreprises et un poids que le hasard n’explique pas. C’est aussi le cas de grandes villes.',
-    en: 'No speciality stands out in your national lists: no sector has at least five companies here and a weight that chance does not explain. Some large cities have none either.',
-  },
   counts: { fr: 'Voir les nombres d’entreprises', en: 'See the counts of companies' },
   task: {
     fr: 'Revoir les constats ou les titres retirés de la publication',

@@ -6,8 +6,9 @@ import type { Visit } from '#kit/http/visit.ts';
 import { EmptyState } from '#kit/ui/empty-state.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { comparisonPath } from '../benchmark/comparison.rules.ts';
+import { type Comparison, comparisonPath } from '../benchmark/comparison.rules.ts';
 import { readComparisons } from '../benchmark/queries.ts';
+import { noSpecialityText } from '../benchmark/standing.component.ts';
 import { arrangeForm, keepForm, type TeamFindings, titleForm } from './forms.page.ts';
 import { bestThree, isShownTo, type KeptFinding, pictureFilePath, publicFindingPath } from './kept.rules.ts';
 import { findingWords, withdrawalText } from './messages.ts';
@@ -113,10 +114,16 @@ function Group({ id, title, cards, children }: GroupProps): VNode | null {
 }
 
 /** Says why no speciality is proposed. */
-function NoSpeciality({ visit, hasList }: { readonly visit: Visit; readonly hasList: boolean }): VNode {
+function NoSpeciality({
+  visit,
+  lists,
+}: {
+  readonly visit: Visit;
+  readonly lists: readonly Comparison[];
+}): VNode {
   const w = inLang(findingWords, visit.lang);
-  const [text, path, label] = hasList
-    ? [w.noSpeciality, comparisonPath, w.counts]
+  const [text, path, label] = lists.some(({ list }) => list.counts.subject !== 'organisations')
+    ? [noSpecialityText(lists, visit.lang), comparisonPath, w.counts]
     : [w.noList, '/acteurs/imports/nouveau', w.importList];
   return (
     <Notice kind="info">
@@ -146,24 +153,18 @@ export async function drawFindings(
     open
       .filter((one) => isWeakness(one) === areWeak)
       .map((one) => <ProposedCard key={one.key} visit={visit} all={all} finding={one} />);
-  const hasList = (await readComparisons(visit.ctx)).some(
-    ({ list }) => list.counts.subject !== 'organisations',
-  );
+  const lists = await readComparisons(visit.ctx);
   return page(visit, {
     title: w.title,
     heading: { lead: w.lead },
     actions: [{ path: '/territoire', label: w.territory }],
     body: (
       <>
-        {!proposals.some(({ kind }) => kind === 'speciality') && (
-          <NoSpeciality visit={visit} hasList={hasList} />
-        )}
         {kept.length + proposals.length === 0 && <EmptyState title={w.none} text={w.noneText} />}
         <Group id="retires" title={w.withdrawn} cards={keptCards(true)} />
         <Group id="retenus" title={w.kept} cards={keptCards(false)}>
           <p class="muted">{w.keptHint}</p>
         </Group>
-        {await drawOffers(visit, offers)}
         <Group id="proposes" title={w.proposed} cards={proposedCards(false)}>
           {best.length === 3 && (
             <keepForm.Form
@@ -176,6 +177,8 @@ export async function drawFindings(
         <Group id="points-faibles" title={w.weaknesses} cards={proposedCards(true)}>
           <p class="muted">{w.weaknessesHint}</p>
         </Group>
+        {!proposals.some(({ kind }) => kind === 'speciality') && <NoSpeciality visit={visit} lists={lists} />}
+        {await drawOffers(visit, offers)}
       </>
     ),
   });
