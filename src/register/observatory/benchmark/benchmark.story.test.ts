@@ -199,11 +199,7 @@ onPeople('a list without a local company is imported for its counts, and gives n
   const lead = await leadInGrenoble(world);
   await importPublicList(lead, nationalList(0));
   assert.equal((await findings(world)).size, 0);
-  (await lead.get(comparisonPath)).shows(
-    comparisonWords.noRank,
-    comparisonWords.noSpeciality,
-    comparisonWords.behind,
-  );
+  (await lead.get(comparisonPath)).shows(comparisonWords.noRank, comparisonWords.noSpeciality);
 });
 
 onPeople('the example’s benchmark says that it is invented', async (world) => {

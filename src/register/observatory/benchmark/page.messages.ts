@@ -56,20 +56,7 @@ export const comparisonWords = {
     fr: (value: string) => `Moyenne nationale : ${value}.`,
     en: (value: string) => `National average: ${value}.`,
   },
-  behind: { fr: 'Où le territoire est en retrait', en: 'Where the territory is behind' },
-  notBehind: {
-    fr: 'Nulle part, d’après cette liste et face à ces territoires.',
-    en: 'Nowhere, according to this list and against these places.',
-  },
-  behindPeers: {
-    fr: (name: string, own: string, ahead: string) => `${name} : ${own}, derrière ${ahead}.`,
-    en: (name: string, own: string, ahead: string) => `${name}: ${own}, behind ${ahead}.`,
-  },
-  behindCountry: {
-    fr: (name: string, own: string, all: string) => `${name} : ${own}, contre ${all} en France.`,
-    en: (name: string, own: string, all: string) => `${name}: ${own}, against ${all} in France.`,
-  },
-  wholeList: { fr: 'la moyenne nationale', en: 'the national average' },
+  keepWeakness: { fr: 'Le retenir sur la page des constats', en: 'Keep it on the page of findings' },
   sectors: { fr: 'Secteurs et mots-clés', en: 'Sectors and tags' },
   sectorsOf: {
     fr: (list: string) => `Secteurs et mots-clés de ${list}`,

@@ -9,34 +9,30 @@ import { page } from '#kit/ui/page.tsx';
 import { settingsWords } from '#register/actors/core/settings.messages.ts';
 import { perimeterCodes } from '#register/actors/places/perimeter.queries.ts';
 import { findTerritory } from '#register/actors/places/territory-codes.rules.ts';
+import { findingsPath } from '../findings/kept.rules.ts';
+import { findingWords } from '../findings/messages.ts';
+import { isWeakness, sentenceOf } from '../findings/model/finding.rules.ts';
 import { noteText, pictureContent } from '../findings/model/shown.rules.ts';
 import { type Area, type Comparison, comparisonPath } from './comparison.rules.ts';
-import {
-  isTooFew,
-  labelOf,
-  type Measure,
-  measuresOf,
-  measureText,
-  rankedBars,
-  shareText,
-  standingOf,
-} from './measures.rules.ts';
+import { findingsOf } from './findings.rules.ts';
+import { type Measure, measuresOf, rankedBars, shareText } from './measures.rules.ts';
 import { listName, noteOf, perimeterCaveat, sumCaveat } from './notes.rules.ts';
 import { comparisonWords } from './page.messages.ts';
 import { peersForm } from './peers.page.ts';
 import { peersOf } from './peers.rules.ts';
 import { chosenPeers, readComparisons } from './queries.ts';
-import { rareTags, specialitiesOf, tagShares } from './specialities.rules.ts';
+import { specialitiesOf, tagShares } from './specialities.rules.ts';
 import { noSpecialityText, standingText } from './standing.component.ts';
 import { tagName } from './tags.rules.ts';
 import { numberText } from './words.rules.ts';
 
-/** GET /acteurs/comparaison: for each national list, the territory's ranks, its peers, and where it is behind. */
+/** GET /acteurs/comparaison: for each national list, the territory's ranks, its peers, and its weaknesses. */
 export const showComparison: Screen = async (visit) => {
   const { ctx, lang } = visit;
   const w = inLang(comparisonWords, lang);
   const [comparisons, chosen] = await Promise.all([readComparisons(ctx), chosenPeers(ctx)]);
   const real = comparisons.find(({ list }) => !list.counts.invented);
+  const keepHref = visit.href(`${findingsPath}#points-faibles`);
   return page(visit, {
     title: w.title,
     crumbs: [],
@@ -46,7 +42,13 @@ export const showComparison: Screen = async (visit) => {
       <>
         {comparisons.length === 0 && (await nothingYet(visit))}
         {comparisons.map((one) => (
-          <List key={one.list.key} comparison={one} peers={peersOf(one, chosen)} lang={lang} />
+          <List
+            key={one.list.key}
+            comparison={one}
+            peers={peersOf(one, chosen)}
+            lang={lang}
+            keepHref={keepHref}
+          />
         ))}
         {real && (
           <section class="stack" aria-labelledby="choice">
@@ -71,13 +73,14 @@ interface ListProps {
   readonly comparison: Comparison;
   readonly peers: readonly Area[];
   readonly lang: Lang;
+  readonly keepHref: string;
 }
 
 function List(props: ListProps): VNode {
   const { comparison, lang } = props;
   const { list } = comparison;
   const w = inLang(comparisonWords, lang);
-  const [caveat, behind] = [perimeterCaveat(comparison), behindLines(props)];
+  const [caveat, weaknesses] = [perimeterCaveat(comparison), findingsOf(comparison).filter(isWeakness)];
   return (
     <section class="stack" aria-labelledby={`list-${list.key}`}>
       <h2 id={`list-${list.key}`}>{list.source.title}</h2>
@@ -89,16 +92,13 @@ function List(props: ListProps): VNode {
           <MeasureCard key={measure.key} {...props} measure={measure} />
         ))}
       </div>
-      <h3>{w.behind}</h3>
-      {behind.length === 0 ? (
-        <p>{w.notBehind}</p>
-      ) : (
-        <ul>
-          {behind.map((line) => (
-            <li key={line}>{line}</li>
-          ))}
-        </ul>
-      )}
+      <h3>{findingWords.weaknesses[lang]}</h3>
+      {weaknesses.length === 0 && <p>{findingWords.noWeakness[lang]}</p>}
+      {weaknesses.map((one) => (
+        <p key={one.key}>
+          {sentenceOf(one, lang)}. <a href={props.keepHref}>{w.keepWeakness}</a>
+        </p>
+      ))}
       {list.counts.tags.length > 0 && <Sectors {...props} />}
       <p class="block-note">{noteText({ note: noteOf(comparison, null) }, lang)}</p>
     </section>
@@ -123,34 +123,6 @@ function MeasureCard({ comparison, peers, lang, measure }: ListProps & { measure
       )}
     </div>
   );
-}
-
-const leadersNamed = 3;
-
-/** The figures per inhabitant that the group's leaders, a peer or the country beat, then the sectors that are rare here. */
-function behindLines({ comparison, peers, lang }: ListProps): string[] {
-  const { own, group, country, list } = comparison;
-  const w = inLang(comparisonWords, lang);
-  const figures = measuresOf(comparison)
-    .filter((measure) => measure.isPerInhabitant && !isTooFew(own, measure))
-    .flatMap((measure) => {
-      const text = (area: Area): string => measureText(measure, area)[lang];
-      const leaders = standingOf(own, group, measure.of).ahead.slice(0, leadersNamed);
-      const shown = [...new Set([...leaders, ...peers])].filter((one) => !isTooFew(one, measure));
-      const ahead = standingOf(own, shown, measure.of).ahead.map(
-        (one) => `${labelOf(one, comparison)[lang]} (${text(one)})`,
-      );
-      if (measure.of(country) > measure.of(own)) ahead.push(`${w.wholeList} (${text(country)})`);
-      return ahead.length === 0 ? [] : [w.behindPeers(measure.name[lang], text(own), ahead.join(', '))];
-    });
-  const sectors = rareTags(list.counts.tags, own.tally, country.tally).map(({ tag, count, total }) =>
-    w.behindCountry(
-      tagName(tag)[lang],
-      shareText(count / own.tally.companies)[lang],
-      shareText(total / country.tally.companies)[lang],
-    ),
-  );
-  return [...figures, ...sectors];
 }
 
 const sectorsShown = 8;

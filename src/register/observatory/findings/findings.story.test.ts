@@ -202,7 +202,11 @@ onPeople('a territory with a national list and no speciality is told so', async 
   const page = (await lead.get(findingsPath)).lacks(w.noList);
   assert.ok(page.text.indexOf(w.keep.fr) < page.text.indexOf(comparisonWords.noSpeciality.fr));
   for (const one of [page, await lead.follow(page, w.counts)])
-    one.shows(comparisonWords.noSpeciality, '« Robotique » est plus présent ici (50 %, contre 19 %');
+    one.shows(
+      w.noWeakness,
+      comparisonWords.noSpeciality,
+      '« Robotique » est plus présent ici (50 %, contre 19 %',
+    );
 });
 
 onPeople('a kept speciality names its sector, which the landscape’s file lists first', async (world) => {

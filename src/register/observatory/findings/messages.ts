@@ -20,6 +20,10 @@ export const findingWords = {
     fr: 'Un jury attend un diagnostic lucide. Retenez un point faible, puis répondez-y par une action du plan. Il va dans le dossier et sa présentation, et n’est pas sur votre site tant que vous ne le publiez pas.',
     en: 'A committee expects a frank assessment. Keep a weakness, then answer it with an action of the plan. It goes in the dossier and its talk, and is not on your site unless you publish it.',
   },
+  noWeakness: {
+    fr: 'Aucun point faible n’est établi : il faudrait un rang dans le dernier tiers pour un chiffre par habitant, ou un secteur bien plus rare ici qu’en France, avec assez de données. Vous pouvez en décrire un dans vos réponses.',
+    en: 'No weakness is established: that takes a rank in the last third for a figure per inhabitant, or a sector that is much rarer here than in France, with enough data. You can describe one in your answers.',
+  },
   unpublishedWeakness: {
     fr: 'Point faible, non publié. Il sert au dossier et à sa présentation, y compris devant un conseil, qui siège en public.',
     en: 'A weakness, not published. It serves the dossier and its talk, including before a council, which meets in public.',

@@ -177,6 +177,7 @@ export async function drawFindings(
         <Group id="points-faibles" title={w.weaknesses} cards={proposedCards(true)}>
           <p class="muted">{w.weaknessesHint}</p>
         </Group>
+        {lists.length > 0 && !proposals.some(isWeakness) && <Notice kind="info" text={w.noWeakness} />}
         {!proposals.some(({ kind }) => kind === 'speciality') && <NoSpeciality visit={visit} lists={lists} />}
         {await drawOffers(visit, offers)}
       </>

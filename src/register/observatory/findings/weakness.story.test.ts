@@ -27,6 +27,7 @@ onPeople(
     await importPublicList(lead, list);
     const weakness = (await proposedFindings(world.ctx)).find(isWeakness) ?? assert.fail();
     const [key, sentence] = [weakness.key, sentenceOf(weakness, 'fr').replace(/\s/g, ' ')];
+    (await lead.get('/acteurs/comparaison')).shows(sentence);
     const card = async () => findingCard(await lead.get(findingsPath), sentence);
     await lead.send((await lead.get(findingsPath)).form(w.keepBest));
     await lead.send((await card()).form(w.keep));
