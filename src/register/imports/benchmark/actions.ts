@@ -30,6 +30,10 @@ export async function keepBenchmark(
   await removeBenchmark(tx, id);
   if (correctedList(answers)) return;
   const isPublic = citesPublicSource(source) && !isConfidential;
+  // A word for a column that could not be added up must not name the rows.
+  const word =
+    (answers['summed'] || undefined) === counted?.counts.column &&
+    answers['word']?.slice(0, 40).toWellFormed();
   await storeBenchmark(tx, {
     id,
     territoryId,
@@ -37,6 +41,7 @@ export async function keepBenchmark(
     isPublic,
     counts: null,
     ...counted,
+    ...(counted && word && { counts: { ...counted.counts, word } }),
     replaces: earlierVersions(answers) ?? [],
   });
 }

@@ -40,7 +40,7 @@ onPeople(
       bySum.picture.items.slice(0, 3).map(({ value }) => value.amount),
       [12_000, 6_000, 12 * 200 + 70],
     );
-    assert.match(bySum.caveat.en, /without a value: 1 here, 1 in/);
+    assert.match(bySum.caveat.en, /missing for 2 organisations .* 1 of them here/);
     assert.doesNotMatch(
       JSON.stringify([byRows, bySum].map(({ kind, values, ...texts }) => texts)),
       /start-up|entreprise|compan/i,
@@ -72,6 +72,14 @@ onPeople(
   },
 );
 
+onPeople('the team’s word names a list’s rows in its ranks', async (world) => {
+  await importPublicList(await leadInGrenoble(world), nationalList(), {}, { word: 'jeunes pousses' });
+  assert.match(
+    sentenceOf(await finding(world, /^rank-density/), 'fr'),
+    /pour les jeunes pousses par habitant$/,
+  );
+});
+
 const schools = sharedData('esr_etablissements/fr-esr-principaux-etablissements-enseignement-superieur.csv');
 const title = 'the real list of higher education gives the students that a separate sum gives';
 
@@ -89,11 +97,11 @@ async function countStudents(world: World): Promise<void> {
     lead,
     text,
     { title: 'Établissements' },
-    { kind: 'academic', summed, ownRows: 'count' },
+    { kind: 'academic', summed, word: 'étudiants', ownRows: 'count' },
   );
   const [{ own, group, list }] = await readComparisons(world.ctx);
   assert.equal(list.counts.subject, 'organisations');
-  done.shows('3e rang des 16 grandes intercommunalités pour le total de');
+  done.shows('3e rang des 16 grandes intercommunalités pour le nombre d’étudiants');
   const areas = [own, ...group];
   assert.deepEqual(
     areas.map(({ name, tally }) => [name, tally.summed?.total ?? 0]),

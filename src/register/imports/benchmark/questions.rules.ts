@@ -48,6 +48,15 @@ export async function askAboutRanks(review: Review): Promise<void> {
       suggested: '',
       remembered: true,
     });
+  ask({
+    name: 'word',
+    label: w.word,
+    hint: w.wordHint,
+    options: [],
+    isText: true,
+    suggested: '',
+    remembered: true,
+  });
   const options = [
     { value: 'add', label: w.addRows },
     { value: 'count', label: w.countRows },

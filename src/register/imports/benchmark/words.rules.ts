@@ -9,6 +9,14 @@ export const listWords = {
     fr: 'Par exemple un nombre d’étudiants ou de chercheurs. Choisissez une colonne qui s’additionne : ni un taux, ni une moyenne.',
     en: 'Such as a number of students or researchers. Choose a column that adds up: not a rate or an average.',
   },
+  word: {
+    fr: 'Que comptez-vous, en un mot au pluriel ? (facultatif)',
+    en: 'What are you counting, in one plural word? (optional)',
+  },
+  wordHint: {
+    fr: 'Par exemple « start-up », ou « étudiants » si vous additionnez une colonne. Vos rangs reprendront ce mot.',
+    en: 'Such as “start-ups”, or “students” if you add up a column. Your ranks will use this word.',
+  },
   rowsOnly: { fr: 'Non : compter les lignes', en: 'No: count the rows' },
   ownRows: {
     fr: 'Faut-il ajouter les lignes de votre territoire à l’annuaire ?',

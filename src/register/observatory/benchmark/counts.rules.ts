@@ -48,6 +48,8 @@ export interface ListCounts {
   readonly subject: 'startups' | 'companies' | 'funded' | 'organisations';
   /** The heading of the column that is summed. */
   readonly column?: string;
+  /** The team's plural word for what that column counts, or else for the rows. */
+  readonly word?: string;
   readonly tags: readonly Tag[];
   readonly communes: Readonly<Record<string, Tally>>;
   /** The companies that one commune's tally cannot hold. Absent from counts that took each row for a company. */

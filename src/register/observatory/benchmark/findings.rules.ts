@@ -151,6 +151,7 @@ function hasEnough({ own: { tally } }: Comparison, { period, isColumn }: Measure
 
 function rankFinding(comparison: Comparison, measure: Measure): Finding[] {
   const { own, group, list, isComposite } = comparison;
+  const { column = '', word } = list.counts;
   const { rank, ahead, tied } = standingOf(own, group, measure.of);
   const size = group.length + 1;
   // The smallest places of a group are last in any total, which says nothing of them.
@@ -173,7 +174,7 @@ function rankFinding(comparison: Comparison, measure: Measure): Finding[] {
         [isComposite ? 'others' : 'group']: count,
         figure: measureText(measure, own),
         list: listName(comparison),
-        ...(measure.isColumn && { column: quoted(list.counts.column ?? '') }),
+        ...(measure.isColumn && { column: word ? inBoth(() => word) : quoted(column) }),
         ...(ahead[0] && { first: labelOf(ahead[0], comparison) }),
         ...(without !== null && { without: rankText(without) }),
       },

@@ -1,4 +1,5 @@
 // The figures by which places are compared, and a territory's rank for each.
+import { de } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { exactValue, type Value, valueText } from '#kit/blocks/value.ts';
@@ -66,19 +67,32 @@ export function quoted(text: string): Said {
   return { fr: `«\u00a0${text}\u00a0»`, en: `“${text}”` };
 }
 
+/** Like one of `subjects`, in the team's own word. */
+function named(word: string): { name: Said; many: Said; of: string } {
+  return {
+    name: inBoth(() => word.charAt(0).toUpperCase() + word.slice(1)),
+    many: inBoth(() => word),
+    of: de(word),
+  };
+}
+
 /** None unless over a third of the rows have a value. */
 function columnMeasures({ list, country }: Comparison): Measure[] {
   const { known = 0, blank = 0 } = country.tally.summed ?? {};
   if (2 * known <= blank) return [];
-  const name = quoted(list.counts.column ?? '');
+  const { column = '', word } = list.counts;
+  const name = word ? named(word).name : quoted(column);
   return [true, false].map((isPerInhabitant) => ({
-    key: `column-${sha256(name.en).slice(0, 6)}${isPerInhabitant ? '-density' : ''}`,
+    key: `column-${sha256(quoted(column).en).slice(0, 6)}${isPerInhabitant ? '-density' : ''}`,
     name: isPerInhabitant
       ? { fr: `${name.fr} pour 1\u202f000 habitants`, en: `${name.en} per 1,000 inhabitants` }
-      : { fr: `Total de ${name.fr}`, en: `Total of ${name.en}` },
+      : { fr: `Total ${de(word ?? name.fr)}`, en: `Total of ${word ?? name.en}` },
     phrase: isPerInhabitant
-      ? { fr: '{column} par habitant', en: '{column} per inhabitant' }
-      : { fr: 'le total de {column}', en: 'the total of {column}' },
+      ? { fr: `${word ? 'les ' : ''}{column} par habitant`, en: '{column} per inhabitant' }
+      : {
+          fr: word ? `le nombre ${de(word).slice(0, -word.length)}{column}` : 'le total de {column}',
+          en: `the ${word ? 'number' : 'total'} of {column}`,
+        },
     isPerInhabitant,
     isColumn: true,
     of: ({ tally, population }) => (tally.summed?.total ?? 0) / (isPerInhabitant ? population / 1_000 : 1),
@@ -93,10 +107,13 @@ function decimalsFor(amount: number): number {
 }
 
 export function measuresOf(comparison: Comparison): Measure[] {
-  const { subject } = comparison.list.counts;
-  const { name, many, of } = subjects[subject];
+  const { subject, column, word } = comparison.list.counts;
+  // The word goes into a sentence's template, where braces name a figure.
+  const own = !column && word?.replace(/[{}]/g, '');
+  const { name, many, of } = own ? named(own) : subjects[subject];
   // Only the list's name says what its organisations are.
-  const inList = subject === 'organisations' ? { fr: ' de {list}', en: ' in {list}' } : { fr: '', en: '' };
+  const inList =
+    !own && subject === 'organisations' ? { fr: ' de {list}', en: ' in {list}' } : { fr: '', en: '' };
   return [
     ...columnMeasures(comparison),
     {

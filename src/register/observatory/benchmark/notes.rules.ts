@@ -60,12 +60,15 @@ function compositeCaveat({ places, level }: Comparison): Said {
 
 function columnCaveat({ own, group }: Comparison): Said | null {
   const [here = 0, ...others] = [own, ...group].map(({ tally }) => tally.summed?.blank ?? 0);
-  const elsewhere = others.reduce((sum, count) => sum + count, 0);
+  const all = others.reduce((sum, count) => sum + count, here);
   return joined(
-    { fr: 'Chaque ligne compte en entier dans sa commune.', en: 'Each row counts in full in its own town.' },
-    here + elsewhere > 0 && {
-      fr: `Les sommes sont des minimums. Lignes sans valeur\u00a0: ${numberText(here).fr} ici, ${numberText(elsewhere).fr} dans les territoires comparés.`,
-      en: `The sums are minimums. Rows without a value: ${numberText(here).en} here, ${numberText(elsewhere).en} in the places compared.`,
+    {
+      fr: 'Chaque organisation compte en entier dans sa commune.',
+      en: 'Each organisation counts in full in its own town.',
+    },
+    all > 0 && {
+      fr: `Ce sont des minimums\u00a0: le chiffre manque pour ${counted(all, 'fr', 'organisation')} des territoires comparés, dont ${here > 0 ? numberText(here).fr : 'aucune'} ici.`,
+      en: `These are minimums: the figure is missing for ${counted(all, 'en', 'organisation')} in the places compared, ${here > 0 ? numberText(here).en : 'none'} of them here.`,
     },
   );
 }
@@ -152,12 +155,13 @@ export function noteOf(comparison: Comparison, definition: Said | null): Finding
 }
 
 /** How many of the territory's companies have an amount in a sum. */
-export function sumDefinition({ own }: Comparison, { period, isColumn }: Measure): Said | null {
+export function sumDefinition({ own, list }: Comparison, { period, isColumn }: Measure): Said | null {
   const rows = numberText(own.tally.summed?.known ?? 0);
+  const column = quoted(list.counts.column ?? '');
   if (isColumn)
     return {
-      fr: `Somme de cette colonne de la liste. Lignes additionnées ici\u00a0: ${rows.fr}.`,
-      en: `The sum of this column of the list. Rows added up here: ${rows.en}.`,
+      fr: `Somme de la colonne ${column.fr} de la liste. Organisations additionnées ici\u00a0: ${rows.fr}.`,
+      en: `The sum of the list’s column ${column.en}. Organisations added up here: ${rows.en}.`,
     };
   if (period === undefined) return null;
   const [known, all] = [
