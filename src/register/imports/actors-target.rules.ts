@@ -166,7 +166,10 @@ function review(
     if (isExport || field !== null) return field;
     if (namesColleagues(heading, cells)) return null;
     if (mostly('email', cells)) return 'contact_email';
-    if (mostly('phone', cells) && !/\b(?:code|id|ref|dossier|fax)\b/.test(headingKey(heading)))
+    if (
+      mostly('phone', cells) &&
+      !/\b(?:code|id|identifiant|identifier|isni|ref|dossier|fax)\b/.test(headingKey(heading))
+    )
       return 'contact_phone';
     return namesContacts(heading, rows, index, file) ? 'contact_name' : null;
   });

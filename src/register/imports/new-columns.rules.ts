@@ -110,6 +110,8 @@ async function isRead(
     );
   if (field === 'layer') return most((cell) => readLayer(cell) !== null);
   if (field === 'source_url') return most((cell) => readWebsite(cell) !== null);
+  // « Article » may be the grammatical one before a name: « à l' », « dans le ».
+  if (field === 'source_title' && headingKey(heading) === 'article') return most((cell) => cell.length > 7);
   if (field === 'active_from' || field === 'active_until') return most((cell) => /\d/.test(cell));
   if (field === 'domains') return !mostly('number', cells);
   if (linkTypes.some((one) => one.field === field)) return namesListed(cells, names, context);

@@ -99,6 +99,11 @@ async function countStudents(world: World): Promise<void> {
     { title: 'Établissements' },
     { kind: 'academic', summed, word: 'étudiants', ownRows: 'count' },
   );
+  const [{ columns }] = await storedRows(world, 'register.import');
+  assert.deepEqual(
+    columns.filter(({ field }) => /^(?:contact|source)_/.test(field)).map(({ heading }) => heading),
+    ['Numéro de téléphone'],
+  );
   const [{ own, group, list }] = await readComparisons(world.ctx);
   assert.equal(list.counts.subject, 'organisations');
   done.shows('3e rang des 16 grandes intercommunalités pour le nombre d’étudiants');

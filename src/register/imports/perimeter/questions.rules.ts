@@ -46,6 +46,10 @@ const words = {
     fr: 'Les lignes des organisations déjà dans l’annuaire sont importées dans tous les cas.',
     en: 'Rows about organisations that are already in the directory are imported either way.',
   },
+  noTownHint: {
+    fr: 'Leur commune manque, est inconnue, ou a des homonymes, comme Valence : il faut alors un code postal ou un département. Un classement national en écarte moins, car il prend l’homonyme qui a quatre cinquièmes des habitants.',
+    en: 'Their town is missing, is unknown, or has namesakes, like Valence: that takes a postcode or a département. A national ranking leaves out fewer, since it takes the namesake that has four fifths of the inhabitants.',
+  },
   leaveOutside: {
     fr: 'Ne pas les importer (liste nationale ou régionale)',
     en: 'Leave them out (a national or regional list)',
@@ -221,7 +225,7 @@ function askSides(review: Review, sides: Sides, title: string): void {
   const aboutNoTown: ImportQuestion = {
     name: 'noTown',
     label: words.noTown(none.unlisted + unread.unlisted),
-    hint: words.hint,
+    hint: { fr: `${words.noTownHint.fr} ${words.hint.fr}`, en: `${words.noTownHint.en} ${words.hint.en}` },
     options: answers.map((value) => ({ value, label: words[value] })),
     suggested: answers.includes(suggested.noTown) ? suggested.noTown : 'unknown',
   };
