@@ -165,7 +165,7 @@ onPeople(
     const visitor = world.visitor();
     const shown = await visitor.get(cohort.path);
     assert.deepEqual(rowsOf(shown), ['Beta | Principale', 'Zeta | Principale']);
-    assert.match(shown.text, /Version des règles ?2.*Places : 2\./);
+    assert.match(shown.text, /Version des critères de choix ?2.*Places : 2\./);
     assert.match(
       (await follow(visitor, shown, 'Recalculer')).text,
       /identique à la liste publiée.*correspondent au code de contrôle publié.*Version des formules ?5/,

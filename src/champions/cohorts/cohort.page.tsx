@@ -124,7 +124,7 @@ async function publicContent(visit: Visit, cohort: Cohort, isOwn: boolean): Prom
           </>
         )}
         <Fact term={w.publishedOn}>{formatDay(cohort.publishedAt, lang)}</Fact>
-        {byRules && <Fact term={w.version}>{cohort.ruleVersion}</Fact>}
+        {byRules && cohort.ruleVersion > 1 && <Fact term={w.version}>{cohort.ruleVersion}</Fact>}
         {cited && (
           <Fact term={w.figure}>
             <a href={visit.href(figureAddress(cited.indicator, cited.figure))}>{w.figureLink}</a>

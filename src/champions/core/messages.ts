@@ -8,7 +8,7 @@ export const words = {
   source: { fr: 'Source', en: 'Source' },
   asOf: { fr: 'Date de référence', en: 'Reference date' },
   year: { fr: 'Dernier exercice clos', en: 'Last completed financial year' },
-  version: { fr: 'Version des règles', en: 'Rule version' },
+  version: { fr: 'Version des critères de choix', en: 'Version of the criteria' },
   unknown: { fr: 'non connu', en: 'not known' },
   yes: { fr: 'oui', en: 'yes' },
   no: { fr: 'non', en: 'no' },

@@ -167,7 +167,7 @@ async function rulesTab(visit: Visit, ruleSet: RuleSet): Promise<VNode> {
       <dl class="facts">
         <Fact term={w.companies}>{w.companiesNote}</Fact>
         <Fact term={w.year}>{content.year}</Fact>
-        <Fact term={w.version}>{ruleSet.version}</Fact>
+        {ruleSet.version > 1 && <Fact term={w.version}>{ruleSet.version}</Fact>}
         {edition && (
           <Fact term={w.edition}>
             <a href={visit.href(`${editionsPath}/${edition.id}`)}>{edition.title[lang]}</a>

@@ -44,11 +44,10 @@ async function directoryLines(
   const key = laureatesKey(inclusion ?? '');
   if (!changesDirectory && !key) return [w.unchanged];
   // Counting a large directory again would hold up this page.
-  if (!(await hasFewActors(ctx))) return [w.changed];
+  if (!key || !(await hasFewActors(ctx))) return [w.changed];
   const findings = await directoryFindings(publicReader(ctx));
   const laureates = findings.find((one) => one.key === key);
-  if (key) return [laureates ? findingLabel(laureates, lang) : w.noLaureate];
-  return [`${w.changed} ${w.fromDirectory(findings.length)}`];
+  return [laureates ? findingLabel(laureates, lang) : w.noLaureate];
 }
 
 export async function importResult(visit: Visit, one: Applied): Promise<VNode | null> {

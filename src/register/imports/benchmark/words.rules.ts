@@ -1,5 +1,3 @@
-import { counted } from '#kit/base/grammar.ts';
-
 export const listWords = {
   summed: {
     fr: 'Faut-il aussi classer votre territoire par la somme d’une colonne ?',
@@ -54,13 +52,5 @@ export const listWords = {
   },
   unchanged: { fr: 'Elle n’a rien changé dans l’annuaire.', en: 'It changed nothing in the directory.' },
   changed: { fr: 'Elle complète l’annuaire.', en: 'It adds to the directory.' },
-  fromDirectory: {
-    fr: (count: number) =>
-      count === 0
-        ? 'Il ne donne pas encore de constat.'
-        : `Il donne aujourd’hui ${counted(count, 'fr', 'constat')}.`,
-    en: (count: number) =>
-      count === 0 ? 'That gives no finding yet.' : `That now gives ${counted(count, 'en', 'finding')}.`,
-  },
   choose: { fr: 'Choisir les constats', en: 'Choose the findings' },
 } as const;

@@ -97,20 +97,20 @@ export function chainFinding(counts: ChainCounts, counted: Counted): Finding[] {
       },
       claim: `${claimed} ${shown}`,
       caption: {
-        fr: 'Organisations en activité, selon leur place dans la chaîne',
-        en: 'Active organisations, by their place in the chain',
+        fr: 'Organisations en activité, par rôle ou par type de produit',
+        en: 'Active organisations, by role or product type',
       },
       picture: { kind: 'steps', items },
       caveat:
         hasLayers && placed < counts.companies
           ? {
-              fr: `${some.fr} entreprises sur ${all.fr} sont classées dans l’une de ces couches.`,
-              en: `${some.en} companies out of ${all.en} are placed in one of these layers.`,
+              fr: `${some.fr} entreprises sur ${all.fr} ont l’un de ces types de produit.`,
+              en: `${some.en} companies out of ${all.en} have one of these product types.`,
             }
           : null,
       note: directoryNote(counted, {
-        fr: 'Chaque entreprise compte dans une seule couche, saisie par l’équipe ou déduite de ses mots-clés. Les grandes entreprises ne sont dans aucune, comme dans le paysage.',
-        en: 'Each company counts in one layer, which the team entered or which was inferred from its tags. Large companies are in none, as in the landscape.',
+        fr: 'Chaque entreprise a un seul type de produit, saisi par l’équipe ou déduit de ses mots-clés. Les grandes entreprises n’en ont pas, comme dans le paysage.',
+        en: 'Each company has one product type, which the team entered or which was inferred from its tags. Large companies have none, as in the landscape.',
       }),
       isPublishable: true,
       strength: 10 + 10 * claimed.length + (counts.research > 0 ? 10 : 0),

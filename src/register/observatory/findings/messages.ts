@@ -5,8 +5,8 @@ import { type Finding, isWeakness, sentenceOf } from './model/finding.rules.ts';
 export const findingWords = {
   title: { fr: 'Constats', en: 'Findings' },
   lead: {
-    fr: 'Ce que vos données permettent d’affirmer sur le territoire. Un point fort devient public une fois retenu. Les chiffres suivent les données.',
-    en: 'What your data lets you say about the territory. A strength becomes public once you keep it. The figures follow the data.',
+    fr: 'Un constat est ce que vos données permettent d’affirmer sur le territoire : un atout ou un point faible. Un atout devient public une fois retenu. Les chiffres suivent les données.',
+    en: 'A finding is what your data lets you say about the territory: a strength or a weakness. A strength becomes public once you keep it. The figures follow the data.',
   },
   kept: { fr: 'Retenus', en: 'Kept' },
   keptHint: {

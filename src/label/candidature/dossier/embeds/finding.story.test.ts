@@ -13,7 +13,7 @@ import { embedWords as w } from './messages.ts';
 
 const question = `${file}/dossier/questions/directeur`;
 const sentence = 'Toute la chaîne, de la recherche aux usages';
-const caption = 'Organisations en activité, selon leur place dans la chaîne';
+const caption = 'Organisations en activité, par rôle ou par type de produit';
 
 story('a dossier takes a kept finding, and a filed version keeps its copy', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
