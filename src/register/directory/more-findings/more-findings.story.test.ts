@@ -68,7 +68,11 @@ for (const [published, year] of [
   onPeople(`undated figures are of ${year} when the source’s date is “${published}”`, async (world) => {
     const lead = await leadInGrenoble(world);
     const rows = nationalCompanies(10).map((one) => [...one, 12, '€1m'].join(';'));
-    const questions = await sendOwnFile(lead, ['Nom;Ville;Effectif;Total levé', ...rows].join('\n'));
+    // The last row has no name, which does not call for the preview.
+    const questions = await sendOwnFile(
+      lead,
+      ['Nom;Ville;Effectif;Total levé', ...rows, ';Lyon;3;'].join('\n'),
+    );
     await lead.send(questions.form(nationalWords.import), { ...source, 'source-published': published });
     const { state, columns } = await storedRow(world, 'register.import', {});
     assert.deepEqual(
