@@ -13,6 +13,9 @@ import { ownSiteCommitments, publicCommitments, territoryCommitments } from '#la
 import { issueCredentials } from '#proof/credentials/actions.ts';
 import { ownResultsPath } from '#results/core/period.rules.ts';
 import { territoryWords as resultWords } from '#results/territory/messages.ts';
+import { finishRestore } from '#site/restore/finish.actions.ts';
+import { readObligations } from '#site/restore/queries.ts';
+import { neverRestored } from '#site/restore/rules.ts';
 import { addFiled, addLabelled, addPromise, stepOn } from '../../../test/harness/life-steps.ts';
 import { allowLoopback, order, SimulatedTerritory, startSite } from '../../../test/harness/network-site.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
@@ -179,8 +182,19 @@ story('progress is entered at home, and stands beside the office’s finding', (
       commitments: [{ id: place, standing: 'kept', facts: [{ at: '2026-11-20' }] }],
     });
 
+    const ticked = async () => (await storedRow(home, 'label.external_call'))['shared_commitments'];
+    const tick = (ids) =>
+      sqlOn(home, `update label.external_call set shared_commitments = '${JSON.stringify(ids)}'`);
+    const backedUp = await ticked();
     await lead.send(shared.form(sharingWords.save), { shared: [] });
     assert.deepEqual(await standings(), ['late', 'partly_kept']);
+
+    // A restore does not share again what was unticked after the backup.
+    await tick(backedUp.slice(0, 1));
+    const found = [{ ...(await readObligations(home.ctx, neverRestored)), at: 0, seq: 1 }];
+    await tick(backedUp);
+    await finishRestore(home.ctx, { backupAt: home.ctx.now(), seq: 0, found, mode: 'live' });
+    assert.deepEqual([backedUp.length, await ticked()], [3, backedUp.slice(0, 1)]);
   }),
 );
 

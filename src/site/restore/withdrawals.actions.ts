@@ -102,6 +102,24 @@ function byCorrection(kind: string, table: string, key: string, label: Said): Ob
   };
 }
 
+/** The commitments whose progress a team has ticked for its summary. */
+const sharedCommitments: Obligation = {
+  name: 'label.external_call/shared',
+  label: { fr: 'Engagements partagés', en: 'Shared commitments' },
+  kind: 'hidden',
+  listsWhatRemains: true,
+  rows: () =>
+    sql`select ticked::uuid as id from label.external_call, jsonb_array_elements_text(shared_commitments) as ticked`,
+  apply: (tx, rows) =>
+    changedNames(
+      tx,
+      sql`update label.external_call set shared_commitments = (select coalesce(jsonb_agg(ticked), '[]')
+          from jsonb_array_elements_text(shared_commitments) as ticked where ticked::uuid in ${recordedIds(rows)})
+        where exists (select from jsonb_array_elements_text(shared_commitments) as ticked where ticked::uuid not in ${recordedIds(rows)})
+        returning '' as name`,
+    ),
+};
+
 const said = (fr: string, en: string): Said => ({ fr, en });
 const signed = { mandate_id: mandate };
 const ofActor = '(select name from register.actor where id = one.actor_id)';
@@ -131,6 +149,7 @@ export const withdrawals: readonly Obligation[] = [
   byState({ name: 'events/not_cancelled', label: said('Événement annulé', 'Cancelled event'), table: 'events.event', named: 'title', shown: "state = 'published'", set: "state = 'cancelled', revision = revision + 1" }),
   byState({ name: 'label.announcement', label: said('Page de candidature', 'Application’s page'), table: 'label.announcement', id: 'candidature_id', shown: 'published is not null', set: 'published = null, published_at = null' }),
   byState({ name: 'label.plan/progress', label: said('Avancement d’un projet', 'Project’s progress'), table: 'label.plan', id: 'candidature_id', shown: 'is_progress_public', set: 'is_progress_public = false' }),
+  sharedCommitments,
   byState({ name: 'council.item_slides', label: said('Diapositives', 'Slides'), table: 'council.item_slides', id: 'item_id', shown: 'is_public', set: 'is_public = false' }),
   byState({ name: 'site.post_image', label: said('Image', 'Picture'), table: 'site.post_image', shown: 'post_id is not null' }),
   byCorrection('register/directory_version', 'register.publication', 'id', said('Version de l’annuaire', 'Version of the directory')),
