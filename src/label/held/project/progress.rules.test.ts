@@ -3,25 +3,31 @@ import { test } from 'node:test';
 import { samplePlan } from '../../../../test/harness/sample-plan.ts';
 import { noNews } from '../../model/progress.rules.ts';
 import { planProgress } from './progress.rules.ts';
-import { progressSums } from './sums.rules.ts';
+import { progressSums, reviewedYear } from './sums.rules.ts';
+
+function progressOn(day, filed, current, news = []) {
+  return planProgress({
+    day,
+    since: '2027-01-01',
+    filed: structuredClone(filed),
+    current,
+    removed: [],
+    news,
+    receipts: new Map(),
+    broken: new Map(),
+    counted: new Map(),
+  });
+}
 
 function spentIn2028(start, cents) {
   const cost = { totalCents: 300, byYear: { 2028: 100, 2029: 200 } };
   const action = { ...samplePlan.actions[0], start, end: '2029', cost };
   const plan = { ...samplePlan, actions: [action] };
   const dropped = { ...noNews, kind: 'action', subjectId: action.id, state: 'dropped', day: '2028-06-01' };
-  const progress = planProgress({
-    day: '2029-02-01',
-    since: '2027-01-01',
-    filed: structuredClone(plan),
-    current: plan,
-    removed: [],
-    news: [{ ...dropped, year: 2028, cents }],
-    receipts: new Map(),
-    broken: new Map(),
-    counted: new Map(),
-  });
-  const { spent } = progressSums(progress, 2028);
+  const { spent } = progressSums(
+    progressOn('2029-02-01', plan, plan, [{ ...dropped, year: 2028, cents }]),
+    2028,
+  );
   return spent.precision === 'exact' ? spent.amount : null;
 }
 
@@ -29,4 +35,29 @@ test('what a dropped action spent in its last year is unknown until it is said, 
   assert.equal(spentIn2028('2028-01', null), null);
   assert.equal(spentIn2028('2028-01', 40), 40);
   assert.equal(spentIn2028('2028-09', null), 0);
+});
+
+test('the filed funding stays when a line turns from cash to kind, or back', () => {
+  const line = samplePlan.funding.find(({ kind }) => kind === 'cash');
+  const planOf = (kind) => ({ ...samplePlan, funding: [{ ...line, kind }] });
+  const sums = (filed, current) => {
+    const { filedDue, due } = progressSums(progressOn('2028-02-01', planOf(filed), planOf(current)), null);
+    return [filedDue.amount, due.amount];
+  };
+  assert.deepEqual(sums('cash', 'in_kind'), [line.amount.totalCents, 0]);
+  assert.deepEqual(sums('in_kind', 'cash'), [0, line.amount.totalCents]);
+});
+
+test('a filed target is followed until the day that it is removed', () => {
+  const target = samplePlan.targets.find(({ actionId }) => actionId === null);
+  const removal = { ...noNews, kind: 'change', subjectId: target.id, state: 'dropped', day: '2029-09-01' };
+  const countOn = (day) =>
+    progressOn(day, { ...samplePlan, targets: [target] }, { ...samplePlan, targets: [] }, [removal]).targets
+      .length;
+  assert.deepEqual([countOn('2028-12-31'), countOn('2029-09-01')], [1, 0]);
+});
+
+test('the year to take stock of is one of the plan’s', () => {
+  assert.equal(reviewedYear({ day: '2027-01-10', years: [2025, 2027, 2028] }), 2025);
+  assert.equal(reviewedYear({ day: '2027-01-10', years: [2027, 2028] }), 2027);
 });

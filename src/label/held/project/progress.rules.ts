@@ -228,10 +228,12 @@ export function planProgress(given: ProgressRecords): PlanProgress {
     ({ id }) => (additionDay(records, id) ?? day) <= day,
   );
   const lines = followedRows(records, current.funding, filed?.funding, removed.flatMap(removedLine));
-  const leftWithAction = (filed?.targets ?? []).filter(
-    ({ actionId }) => actionId && !byId(current.actions, actionId),
+  // A filed target stays until the day that it is removed, and for good beside its removed action.
+  const filedTargets = (filed?.targets ?? []).filter(
+    ({ id, actionId }) =>
+      (actionId && !byId(current.actions, actionId)) || !removalDay(records, current.targets, id),
   );
-  const targets = followedRows(records, current.targets, leftWithAction);
+  const targets = followedRows(records, current.targets, filedTargets);
   const nameOf = (id: string): string | null =>
     byId(actions, id)?.title ??
     byId(lines, id)?.funder ??

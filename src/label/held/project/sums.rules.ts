@@ -3,7 +3,12 @@ import type { Value } from '#kit/blocks/value.ts';
 import { addMonths } from '#kit/dates/calendar.ts';
 import { centsValue, centsWithoutYear } from '../../candidature/plan/sums.rules.ts';
 import type { PlanAmount } from '../../model/plan.rules.ts';
-import { knownSum, type PlanProgress, type YearAmounts } from '../../model/progress.rules.ts';
+import {
+  type FunderProgress,
+  knownSum,
+  type PlanProgress,
+  type YearAmounts,
+} from '../../model/progress.rules.ts';
 import { yearOf } from './progress.rules.ts';
 
 export interface ProgressSums {
@@ -32,7 +37,7 @@ interface Row {
 /** The year to take stock of. Until the end of March it is the one that has just ended. */
 export function reviewedYear({ day, years }: Pick<PlanProgress, 'day' | 'years'>): number {
   const year = yearOf(addMonths(day, -3));
-  return Math.min(Math.max(year, years[0] ?? year), years.at(-1) ?? year);
+  return years.findLast((one) => one <= year) ?? years[0] ?? year;
 }
 
 /** An amount without a year counts in the whole plan, and may fall in any one year. */
@@ -77,6 +82,22 @@ function totals(
   return [filed ? forecast('filed') : unknown, forecast('planned'), total(rows, year, actualOf)];
 }
 
+/** A line may have been filed in cash and be in kind today, or the reverse. */
+function cashRow({ years, filed, line, isWithdrawn, undatedCents }: FunderProgress): Row {
+  const isCash = line.kind === 'cash';
+  const wasInKind = filed?.kind === 'in_kind';
+  return {
+    years: years.map((one) => ({
+      ...one,
+      ...(wasInKind && { filedCents: 0 }),
+      ...(!isCash && { plannedCents: 0, actualCents: 0 }),
+    })),
+    filed: wasInKind ? undefined : filed?.amount,
+    planned: isWithdrawn || !isCash ? undefined : line.amount,
+    undatedCents: isCash ? undatedCents : 0,
+  };
+}
+
 /** Of one year, or of the whole plan if `year` is null. Give it some of the actions or funders for their own sums. */
 export function progressSums(progress: PlanProgress, year: number | null): ProgressSums {
   const costs = progress.actions.map(({ years, filed, action, state }) => ({
@@ -86,13 +107,8 @@ export function progressSums(progress: PlanProgress, year: number | null): Progr
     undatedCents: 0,
   }));
   const cash = progress.funders
-    .filter(({ line }) => line.kind === 'cash')
-    .map(({ years, filed, line, isWithdrawn, undatedCents }) => ({
-      years,
-      filed: filed?.amount,
-      planned: isWithdrawn ? undefined : line.amount,
-      undatedCents,
-    }));
+    .filter(({ line, filed }) => [line.kind, filed?.kind].includes('cash'))
+    .map(cashRow);
   const [filed, planned, spent] = totals(progress, costs, year);
   const [filedDue, due, received] = totals(progress, cash, year);
   const states = progress.actions.flatMap(({ action, state }) =>
