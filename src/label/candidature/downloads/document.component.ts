@@ -20,8 +20,11 @@ import { blockNotes } from '../../model/block-notes.rules.ts';
 import { type CallCriterion, repeatsItsName } from '../../model/call-content.rules.ts';
 import type { DepositCommitment, Filled, Frozen } from '../../model/deposit-content.rules.ts';
 import { colleges, holders } from '../../model/governance.rules.ts';
+import { isSecured } from '../../model/plan.rules.ts';
 import { votesText } from '../commitments/resolution.component.tsx';
 import { resolutionWords } from '../commitments/resolution.messages.ts';
+import { proposedCount } from '../dossier/figures/counts.rules.ts';
+import { evidenceSlug } from '../dossier/figures/queries.ts';
 import { ruleBlocks } from '../dossier/governance/label-request.component.tsx';
 import { governanceWords } from '../dossier/governance/messages.ts';
 import { withAnswerKey } from '../dossier/word/keys.rules.ts';
@@ -164,10 +167,13 @@ function answerBlocks(
 }
 
 function missingFigures({ call, content }: PrintedDossier, { key }: CallCriterion, lang: Lang): PdfBlock[] {
+  const counts = content.overview?.flatMap((block) => block[lang].items) ?? [];
   const missing = call.content.indicators.flatMap((indicator) => {
     const filled = content.figures.find((one) => one.indicator === indicator.key)?.figure;
     if (indicator.criterion !== key || (filled && 'given' in filled)) return [];
-    return [{ name: indicator.name[lang], reason: reasonOf(filled, lang) }];
+    const count = counts.find((item) => item.counts === proposedCount(evidenceSlug(indicator)));
+    const counted = count ? downloadWords.countedInBrief[lang](count.text) : null;
+    return [{ name: indicator.name[lang], reason: reasonOf(filled, lang) ?? counted }];
   });
   const unexplained = missing.filter((one) => one.reason === null).map((one) => one.name);
   return [
@@ -214,28 +220,35 @@ function cents({ amountCents }: DepositCommitment): bigint | null {
   return amountCents === null ? null : BigInt(amountCents);
 }
 
-export function commitmentTable(
+/** What a funder has not pledged is in a table of its own. */
+export function commitmentTables(
   { commitments, plan }: Pick<Frozen, 'commitments' | 'plan'>,
   lang: Lang,
   isEarlier = false,
-): PdfBlock {
+): PdfBlock[] {
   const w = inLang(downloadWords, lang);
   const lastYearOf = ({ id }: DepositCommitment): string | null =>
     Object.keys(plan?.funding.find((line) => line.id === id)?.amount.byYear ?? {}).at(-1) ?? null;
-  const rows = commitments.map((one) => [
+  const row = (one: DepositCommitment): string[] => [
     (one.wording[lang] ?? one.wording.fr) +
       (one.target ? `\n${targetText(one.target, lang)}` : '') +
       (one.votes ? `\n${votesText(one.votes, lang)}` : ''),
     ownerWithState(one, plan, lang),
     amountText(one.kind, cents(one), lang),
     formatPartialDate(one.due ?? lastYearOf(one), lang),
-  ]);
-  return {
-    kind: 'table',
-    caption: isEarlier ? w.earlierCommitmentsCaption : w.commitmentsCaption,
-    head: [w.commitment, w.owner, w.amount, w.due],
-    rows,
-  };
+  ];
+  const table = (caption: string, head: string[], some: readonly DepositCommitment[]): PdfBlock[] =>
+    some.length === 0
+      ? []
+      : [{ kind: 'table', caption, head: [...head, w.amount, w.due], rows: some.map(row) }];
+  const sought = commitments.filter(({ id }) =>
+    plan?.funding.some((line) => line.id === id && !isSecured(line)),
+  );
+  const made = commitments.filter((one) => !sought.includes(one));
+  return [
+    ...table(isEarlier ? w.earlierCommitmentsCaption : w.commitmentsCaption, [w.commitment, w.owner], made),
+    ...table(w.soughtCaption, [w.purpose, w.funder], sought),
+  ];
 }
 
 function commitmentBlocks({ content, deposit }: PrintedDossier, lang: Lang): DocumentPart[] {
@@ -254,7 +267,7 @@ function commitmentBlocks({ content, deposit }: PrintedDossier, lang: Lang): Doc
   });
   const isWorthAChart = !plan && items.filter((one) => one.value.amount !== null).length > 1;
   return [
-    commitmentTable({ ...content, commitments }, lang, deposit !== null && !overview),
+    ...commitmentTables({ ...content, commitments }, lang, deposit !== null && !overview),
     ...(isWorthAChart ? [blockPart({ kind: 'chart', shape: 'bars', title: w.cashByPartner, items })] : []),
   ];
 }

@@ -46,6 +46,10 @@ export const downloadWords = {
     fr: (names: readonly string[]) => `Chiffres non renseignés : ${names.join(' ; ')}.`,
     en: (names: readonly string[]) => `Figures not provided: ${names.join('; ')}.`,
   },
+  countedInBrief: {
+    fr: (count: string) => `Selon l’annuaire\u00a0: ${count} (voir «\u00a0Le projet en bref\u00a0»).`,
+    en: (count: string) => `According to the directory: ${count} (see “The project in brief”).`,
+  },
   governance: { fr: 'Instance de pilotage', en: 'Steering body' },
   seatsByCategory: {
     fr: (total: string) => `Sièges par collège (${total} au total)`,
@@ -65,6 +69,9 @@ export const downloadWords = {
     fr: 'Engagements pris pour cette candidature',
     en: 'Commitments made for this application',
   },
+  soughtCaption: { fr: 'Financements qui restent à obtenir', en: 'Funding still to be secured' },
+  purpose: { fr: 'Objet', en: 'Purpose' },
+  funder: { fr: 'Financeur', en: 'Funder' },
   pledgesCaption: {
     fr: 'Engagements signés dans les lettres de soutien',
     en: 'Commitments signed in the letters of support',

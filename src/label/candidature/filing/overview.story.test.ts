@@ -63,3 +63,14 @@ story('a dossier opens on its findings and champions, and a filed version keeps 
       new RegExp(`Créations par année \\[${number}].*\\[${number}] Organisations publiées`),
     );
 });
+
+story('a count of the first page is not said to be missing in its chapter', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  for (const table of ['register.kept_finding', 'label.figure_choice'])
+    await sqlOn(world, `delete from ${table}`);
+  const text = pdfPages(await lead.download(`${file}/dossier.pdf`))
+    .join(' ')
+    .replace(/\s+/g, ' ');
+  assert.match(text, /Nombre d’entreprises\. Selon l’annuaire : /);
+  assert.doesNotMatch(text, /non renseignés :[^.]*Nombre d’entreprises/);
+});

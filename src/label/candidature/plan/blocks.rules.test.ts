@@ -89,3 +89,24 @@ test('many contributions in kind are counted under the budget, and a wide budget
     [...years.map(String), 'Total'],
   );
 });
+
+test('an action without dates runs over the years of its costs', () => {
+  const actions = [sampleAction('Salon', { cost: inThousands(0, 10, 10) }), sampleAction('Idée')];
+  const { items } = planBlock('timeline', { ...samplePlan, actions }, 'fr');
+  assert.deepEqual(
+    items.map(({ start, end }) => [start, end]),
+    [
+      ['2028', '2029'],
+      [null, null],
+    ],
+  );
+});
+
+test('only money that is said to be secured rests on the team’s word', () => {
+  const funding = ['toVote', 'voted'].map((state) => sampleLine(state, { state, isStatedByTeam: true }));
+  const { items } = planBlock('funders', { ...samplePlan, funding }, 'fr');
+  assert.deepEqual(
+    items.slice(0, 2).map(({ note }) => note),
+    ['à voter', 'voté, selon l’équipe'],
+  );
+});

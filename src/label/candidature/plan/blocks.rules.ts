@@ -61,11 +61,16 @@ function actionsTitle(actions: readonly PlanAction[], lang: Lang): string {
     : count;
 }
 
+/** An action without any date runs over the years of its costs. */
+export function shownDates({ start, end, cost }: PlanAction): Pick<PlanAction, 'start' | 'end'> {
+  const years = Object.keys(cost.byYear).filter((year) => cost.byYear[year]);
+  return start || end ? { start, end } : { start: years[0] ?? null, end: years.at(-1) ?? null };
+}
+
 function timelineBlock(plan: Plan, lang: Lang): Block | null {
   const items = countedActions(plan).map((action) => ({
     label: action.title,
-    start: action.start,
-    end: action.end,
+    ...shownDates(action),
     value: totalOf([action.cost]),
     tone: toneOf(plan, action),
   }));

@@ -2,7 +2,7 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Block, Cell, Item, Row } from '#kit/blocks/block.ts';
 import { exactValue, type Value, valueText } from '#kit/blocks/value.ts';
-import type { FundingLine, Plan, PlanAmount } from '../../model/plan.rules.ts';
+import { type FundingLine, isSecured, type Plan, type PlanAmount } from '../../model/plan.rules.ts';
 import { planBlockWords } from './block-words.rules.ts';
 import { fundingStateNames } from './state-names.rules.ts';
 import { type Balance, centsWithoutYear, planSums, totalOf } from './sums.rules.ts';
@@ -21,8 +21,7 @@ interface Funder {
 
 function stateText({ state, isStatedByTeam }: FundingLine, lang: Lang): string {
   const name = fundingStateNames[state][lang];
-  const needsEvidence = isStatedByTeam && state !== 'planned' && state !== 'asked';
-  return needsEvidence ? `${name}, ${planBlockWords.stated[lang]}` : name;
+  return isStatedByTeam && isSecured({ state }) ? `${name}, ${planBlockWords.stated[lang]}` : name;
 }
 
 /** A funder's lines in cash, together where they have the same state. */

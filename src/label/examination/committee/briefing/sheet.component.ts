@@ -4,7 +4,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import type { PdfBlock, PdfFact, PdfSheet } from '#kit/pdf/pdf-document.ts';
 import { ruleBlocks } from '../../../candidature/dossier/governance/label-request.component.tsx';
-import { commitmentTable, resolutionBlocks } from '../../../candidature/downloads/document.component.ts';
+import { commitmentTables, resolutionBlocks } from '../../../candidature/downloads/document.component.ts';
 import { filingWords } from '../../../candidature/filing/messages.ts';
 import { langOf, textIn } from '../../../candidature/letters/model/rules.ts';
 import { briefingWords } from '../../../core/briefing.messages.ts';
@@ -51,13 +51,9 @@ function summaryBlocks({ filed }: BriefingDossier, lang: Lang): PdfBlock[] {
 /** What the territory commits, and what its councils voted. */
 function supportBlocks({ filed }: BriefingDossier, lang: Lang): PdfBlock[] {
   if (!filed) return [];
-  const { commitments, deliberations } = filed;
-  const votes = resolutionBlocks({ deliberations }, lang);
+  const votes = resolutionBlocks(filed, lang);
   const heading: PdfBlock = { kind: 'heading', level: 2, text: filingWords.resolutions[lang] };
-  return [
-    ...(commitments.length > 0 ? [commitmentTable(filed, lang)] : []),
-    ...(votes.length > 0 ? [heading, ...votes] : []),
-  ];
+  return [...commitmentTables(filed, lang), ...(votes.length > 0 ? [heading, ...votes] : [])];
 }
 
 function figureBlocks(dossier: BriefingDossier, lang: Lang): PdfBlock[] {
