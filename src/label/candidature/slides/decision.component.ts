@@ -73,7 +73,9 @@ export function openingProposal(request: Request): Proposal[] {
   const own = request.note ? councilItems(request) : [];
   const items = [
     ...(count > 0 ? [{ label: w.actions(count), value: exactValue(count, 'number'), note }] : []),
-    ...(own.length === 0 && summary?.kind === 'figures' ? summary.items : own),
+    ...(own.length === 0 && summary?.kind === 'figures'
+      ? summary.items.filter((one) => one.value.amount !== 0)
+      : own),
   ];
   const pledges = request.note?.pledges.map(({ wording }) => wording[lang] ?? wording.fr) ?? [];
   if (items.length === 0 && pledges.length === 0) return [];

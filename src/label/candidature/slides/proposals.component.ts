@@ -17,6 +17,7 @@ import type { Candidature } from '../candidatures/queries.ts';
 import type { NoteFacts } from '../council-note/facts.queries.ts';
 import { councilPlan } from '../council-note/financing.rules.ts';
 import type { NoteContent } from '../council-note/rules.ts';
+import { championsId } from '../dossier/embeds/champions.queries.ts';
 import { planAnswerBlock } from '../dossier/embeds/plan-block.queries.ts';
 import { findBlock } from '../dossier/embeds/resolve.queries.ts';
 import { directoryReader } from '../dossier/figures/counts.queries.ts';
@@ -26,7 +27,7 @@ import { deckWords } from './deck.messages.ts';
 import { dossierProposals, figuresProposal } from './dossier.component.ts';
 import { coverKey } from './plan.rules.ts';
 import { projectProposals, questionProposals } from './project.component.ts';
-import type { Proposal, TalkSlide } from './talk.rules.ts';
+import { fitted, type Proposal, type TalkSlide } from './talk.rules.ts';
 import {
   championsProposal,
   dataKey,
@@ -80,7 +81,7 @@ function requestOf(note: NoteContent | null, facts: NoteFacts, plan: Plan, lang:
   };
 }
 
-/** Two strengths, then a weakness. The team can add the others. */
+/** Two strengths, the published champions, then a weakness. The team can add the others. */
 async function territoryProposals(
   directory: Ctx | null,
   kept: readonly Finding[],
@@ -104,8 +105,9 @@ async function territoryProposals(
   return [
     ...strengths.map((one, at) => ({
       ...one,
+      givesWay: at >= strengthMinutes.length,
       minutes: strengthMinutes[at] ?? 1,
-      isOptional: at >= strengthMinutes.length,
+      isOptional: at >= strengthMinutes.length && (one.key !== championsId || one.isOptional === true),
     })),
     ...weaknesses.map((one, at) => ({ ...findingProposal(one, answersTo(one), lang), isOptional: at > 0 })),
     ...others.filter(isWeakness).map((one) => ({ ...findingProposal(one, [], lang), isOptional: true })),
@@ -161,5 +163,5 @@ export async function readProposals(
     const proposal = await readDataProposal(ctx, candidature, key, lang);
     if (proposal) proposals.push(proposal);
   }
-  return proposals.flatMap((one) => withAudiencePlan(one, plan, ctx.now(), lang));
+  return fitted(proposals).flatMap((one) => withAudiencePlan(one, plan, ctx.now(), lang));
 }

@@ -153,7 +153,6 @@ for (const isPublic of [true, false])
 
 story('slides drop a champion’s card or figure that is hidden after they were sent', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
-  await lead.post(talk, { slide: 'champions', way: 'restore', once: crypto.randomUUID() });
   const adding = (await lead.get(`${talk}/ajout`)).form(slideWords.save);
   await lead.send(adding, { title: 'Le paysage', shows: 'landscape' });
   const { clerk, base } = await taken(world, lead, true);

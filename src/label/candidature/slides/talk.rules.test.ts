@@ -8,7 +8,7 @@ import { councilPlan } from '../council-note/financing.rules.ts';
 import { openingProposal, requestProposal } from './decision.component.ts';
 import { withoutExcerpts, withProposals } from './plan.rules.ts';
 import { projectProposals, questionProposals } from './project.component.ts';
-import { deckHash, partOf } from './talk.rules.ts';
+import { deckHash, fitted, partOf } from './talk.rules.ts';
 
 const plain = (text) => text.replace(/\s/g, ' ');
 
@@ -173,4 +173,14 @@ test('a deck that was sent names a person only while they agree', () => {
   assert.equal(shown([post]).length, 2);
   assert.deepEqual(shown([{ ...post, portrait: null }]), ['Zoé Fictive']);
   assert.deepEqual(shown([]), []);
+});
+
+test('the request gives no share while nothing is pledged', () => {
+  const funding = samplePlan.funding.map((line) => ({ ...line, state: 'asked' }));
+  assert.doesNotMatch(JSON.stringify(talkOf({ ...samplePlan, funding }, null)[0]), /promis ou votés/);
+});
+
+test('the champions are kept for questions only in a talk that is full', () => {
+  const minutesAfter = (minutes) => fitted([{ minutes }, { minutes: 1, givesWay: true }])[1].minutes;
+  assert.deepEqual([19, 20].map(minutesAfter), [1, 0]);
 });

@@ -4,7 +4,7 @@ import { sha256 } from '#kit/base/ids.ts';
 import type { Block } from '#kit/blocks/block.ts';
 import { canonicalJson } from '#kit/formats/canonical-json.ts';
 import type { SlideDeck, SlideOf } from '#kit/pdf/slides.ts';
-import { coverKey, isOwn, type PlannedSlide, type SlideWords, wordsIn } from './plan.rules.ts';
+import { coverKey, isOwn, type PlannedSlide, type SlideWords, talkMinutes, wordsIn } from './plan.rules.ts';
 
 export type TalkSlide = SlideOf<'cover' | 'points' | 'block'>;
 
@@ -23,6 +23,13 @@ export interface Proposal {
   readonly isOnProject?: boolean;
   /** It is in the talk only if the team adds it. */
   readonly isOptional?: boolean;
+  /** It is kept for questions if the proposed talk would be too long with it. */
+  readonly givesWay?: boolean;
+}
+
+export function fitted(proposals: readonly Proposal[]): Proposal[] {
+  const isLong = proposals.reduce((sum, one) => sum + (one.isOptional ? 0 : one.minutes), 0) > talkMinutes;
+  return proposals.map((one) => (isLong && one.givesWay && !one.isOptional ? { ...one, minutes: 0 } : one));
 }
 
 export interface TalkPart extends Proposal {

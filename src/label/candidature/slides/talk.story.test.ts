@@ -146,7 +146,7 @@ story('neither file names what is hidden', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
   await uploadLetter(lead, dossier, 'Abeille Fidèle', { listed: true });
   await uploadLetter(lead, dossier, 'Atelier Discret', { listed: false });
-  const page = await lead.post(talk, { slide: 'champions', way: 'restore', once: crypto.randomUUID() });
+  const page = await lead.get(talk);
   const cards = page.root.querySelectorAll('#diapositive-champions .talk-notes p').map((one) => one.text);
   const [[, first], [, second, figure]] = cards.flatMap((line) => [
     ...line.matchAll(/^(.+?)\s: .*fonds levés\s: ([^·]+€)/g),

@@ -116,7 +116,8 @@ export async function championsProposal(
   const among = deckWords.among[lang](namesOf(items));
   const one = countedProposal(championsId, block, note, lang);
   const notes = sentences(block.title, among, block.caveat);
-  return [{ ...one, slide: { ...one.slide, role: 'companies' }, notes, isFinding: share !== undefined }];
+  const slide = { ...one.slide, role: 'companies' } as const;
+  return [{ ...one, slide, notes, isFinding: share !== undefined, isOptional: !hasChampions }];
 }
 
 function namesOf(profiles: readonly Profile[]): string {
