@@ -3,8 +3,8 @@ import { mayWithAny } from '#kit/context/viewer.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { findingsPath, registerPermissions } from '#register/public.ts';
-import { dossierNavWords } from '../../core/dossier.messages.ts';
-import { DownloadCard } from '../../core/download-links.component.tsx';
+import { dossierNavWords, dossierWords } from '../../core/dossier.messages.ts';
+import { DownloadCard, PdfButton } from '../../core/download-links.component.tsx';
 import { blockNotes } from '../../model/block-notes.rules.ts';
 import type { CallQuestion } from '../../model/call-content.rules.ts';
 import { frozenPart } from '../../model/deposit-content.rules.ts';
@@ -14,6 +14,7 @@ import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import { draftImages } from '../dossier/answers/rules.ts';
 import { FrozenGovernance } from '../dossier/governance/governance.component.tsx';
 import { VersionLabelAndRules } from '../dossier/governance/label-request.component.tsx';
+import { missingFrom } from '../dossier/tasks.rules.ts';
 import { visibleTeamwork } from '../dossier/writing/access.page.ts';
 import { questionAddress } from '../dossier/writing/rules.ts';
 import { TeamworkSummary } from '../dossier/writing/summary.component.tsx';
@@ -24,6 +25,8 @@ import { overviewWords } from '../filing/overview.messages.ts';
 import { FrozenPlan } from '../filing/plan.component.tsx';
 import { readFiling } from '../filing/queries.ts';
 import { SummaryFact } from '../filing/territory-and-votes.component.tsx';
+import { planStage } from '../plan/labelled.queries.ts';
+import { talkPath } from '../slides/plan.rules.ts';
 import { draftingWords } from './messages.ts';
 
 function FindingsHint({ visit }: { readonly visit: Visit }): VNode | null {
@@ -41,7 +44,7 @@ export const showWholeDraft: Screen = async (visit) => {
   const { ctx, lang, viewer } = visit;
   const candidature = await ownDossier(visit);
   const { slug, call, state, standing } = candidature;
-  const { toFreeze } = await readFiling(ctx, candidature);
+  const { draft, toFreeze } = await readFiling(ctx, candidature);
   const content = frozenPart(toFreeze);
   const work = await visibleTeamwork(visit, candidature);
   const underQuestion = ({ key, ask }: CallQuestion): VNode => (
@@ -55,11 +58,31 @@ export const showWholeDraft: Screen = async (visit) => {
     </TeamworkSummary>
   );
   const shared = { visit, slug, content, notes: blockNotes(content, lang) };
+  const folder = `/candidatures/${slug}`;
+  const isDraft = (await planStage(ctx, candidature)) === 'draft';
+  const isWriter = viewer.acting?.role === 'territory_writer';
+  const missing = dossierWords.missingCount[lang](missingFrom(call.content, draft).length);
   return page(visit, {
     title: dossierNavWords.wholeDraft[lang],
     ...dossierFrame(lang, candidature),
-    heading: { kicker: candidature.title[lang] },
-    side: standing !== 'historical' && <DownloadCard visit={visit} folder={`/candidatures/${slug}`} />,
+    heading: {
+      kicker: candidature.title[lang],
+      lead: isDraft && <span class="no-print">{missing}</span>,
+    },
+    actions: [
+      isDraft && {
+        path: `${folder}/dossier/verification`,
+        label: dossierNavWords.sending[lang],
+        main: true,
+      },
+      standing !== 'historical' && <PdfButton visit={visit} folder={folder} />,
+      standing !== 'historical' && !isWriter && (
+        <a class="button" data-kind="secondary" href={visit.href(talkPath(slug, '.pptx'))} data-turbo="false">
+          {dossierNavWords.talk[lang]} (PowerPoint)
+        </a>
+      ),
+    ],
+    side: standing !== 'historical' && <DownloadCard visit={visit} folder={folder} />,
     body: (
       <>
         <DossierCover visit={visit} content={toFreeze} callName={call.name} images={draftImages(slug)} />
@@ -79,7 +102,7 @@ export const showWholeDraft: Screen = async (visit) => {
           images={draftImages(slug)}
           underQuestion={underQuestion}
         />
-        <FrozenSupport {...shared} {...(viewer.acting?.role === 'territory_writer' && { reader: 'guest' })} />
+        <FrozenSupport {...shared} {...(isWriter && { reader: 'guest' })} />
         <FrozenGovernance visit={visit} content={content.governance} />
       </>
     ),

@@ -8,7 +8,6 @@ import { toOne } from '#kit/forms/mailed.ts';
 import { redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { EmptyState } from '#kit/ui/empty-state.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import type { PageAction } from '#kit/ui/page-head.tsx';
@@ -107,7 +106,8 @@ async function slugOfTyped({ ctx, viewer: { acting } }: Visit, typed: string): P
   return slugInLink(typed) ?? (named && !namesake ? named.slug : typed);
 }
 
-function pageActions({ lang, href, viewer: { acting } }: Visit, slug: string): PageAction[] {
+/** A site that sends no mail cannot ask, so its team adds the letters that it has gathered. */
+function pageActions({ lang, site, viewer: { acting } }: Visit, slug: string): PageAction[] {
   const path = lettersPath(slug);
   const table = scopedPath(
     'territory',
@@ -115,10 +115,8 @@ function pageActions({ lang, href, viewer: { acting } }: Visit, slug: string): P
     directoryTablePath,
   );
   return [
-    { path: table, label: requestWords.choose[lang], main: true },
-    <a key="add" class="button" data-kind="secondary" href={href(`${path}/ajout`)}>
-      {fileWords.add[lang]}
-    </a>,
+    { path: table, label: requestWords.choose[lang], main: site.mail !== 'none' },
+    { path: `${path}/ajout`, label: fileWords.add[lang], main: site.mail === 'none' },
     { path: `${path}/modele`, label: modelWords.title[lang] },
     { path: `${path}/modele.docx`, label: modelWords.download[lang] },
     { path: offersPath(slug), label: offerWords.title[lang] },
@@ -186,7 +184,7 @@ export async function showLetters(visit: Visit): Promise<Response> {
     title: w.title,
     ...dossierFrame(lang, candidature),
     headers: { 'cache-control': 'private, no-store', ...link?.headers },
-    heading: { kicker: candidature.title[lang], lead: isOpen && w.lead },
+    heading: { kicker: candidature.title[lang], lead: letters.length === 0 && w.none },
     actions: isOpen ? pageActions(visit, slug) : [],
     body: (
       <>
@@ -209,7 +207,7 @@ export async function showLetters(visit: Visit): Promise<Response> {
         {isOpen && deadlineLine(visit, requests)}
         {candidature.call.content.parameters.oneSignatoryPerStructure === 'yes' && <p>{w.ruleOne}</p>}
         {letters.length === 0 ? (
-          <EmptyState title={w.none} text={w.noneHint} />
+          isOpen && visit.site.mail !== 'none' && <p>{w.lead}</p>
         ) : (
           <>
             <RequestProgress visit={visit} requests={requests} />

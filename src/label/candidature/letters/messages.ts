@@ -13,10 +13,6 @@ export const letterWords = {
     en: 'This call accepts one letter per organisation.',
   },
   none: { fr: 'Aucune lettre pour l’instant', en: 'No letters yet' },
-  noneHint: {
-    fr: 'Commencez par inviter une organisation déjà engagée à vos côtés.',
-    en: 'Start by inviting an organisation that already works with you.',
-  },
   nonePublic: { fr: 'Aucune lettre de soutien n’est jointe.', en: 'No letter of support is attached.' },
   publicLead: {
     fr: 'Les organisations qui soutiennent la candidature. Le code de contrôle permet de vérifier qu’une lettre n’a pas été modifiée. Le texte est publié avec l’accord du signataire.',

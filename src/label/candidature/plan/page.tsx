@@ -176,6 +176,7 @@ async function draw(visit: Visit, { candidature, seen }: Edited): Promise<Respon
     actions: withRows(plan.actions, actions, asked),
     lines: withRows(plan.funding, lines, asked),
   };
+  const isShort = isOpen && (view.sums.gap.amount ?? 0) > 0;
   const parts = { view, actionPages: actions.links, linePages: lines.links };
   const names = tableRows(view).flatMap((row) =>
     Object.keys(row.texts).map((column) => cellName(row.id, column)),
@@ -191,6 +192,7 @@ async function draw(visit: Visit, { candidature, seen }: Edited): Promise<Respon
     headers: { 'cache-control': 'private, no-store' },
     heading: { kicker: candidature.title[lang] },
     actions: [
+      isShort && { path: planPath(slug, planForms.funding), label: w.addFunding, main: true },
       view.hasForms && { path: planPath(slug, planForms.action), label: w.addAction, main: true },
       stage === 'labelled' && { path: planPath(slug, planForms.removed), label: w.removed },
       isOpen && { path: planPath(slug, 'import'), label: spreadsheetWords.title[lang], icon: 'columns' },

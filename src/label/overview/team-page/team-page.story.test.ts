@@ -7,6 +7,7 @@ import { outsideWriter } from '../../../../test/harness/dossier-writers.ts';
 import { inviteLetter } from '../../../../test/harness/letter-steps.ts';
 import { leadInGrenoble } from '../../../../test/harness/list-versions.ts';
 import { importPublicList, nationalList } from '../../../../test/harness/national-list.ts';
+import { storePlan } from '../../../../test/harness/store-plan.ts';
 import { startExternal } from '../../../../test/harness/support-steps.ts';
 import { territoryLead } from '../../../../test/harness/territories.ts';
 import type { SeenPage } from '../../../../test/harness/visitor.ts';
@@ -14,6 +15,7 @@ import { filled } from '../../../../test/harness/wording.ts';
 import { onPeople, story } from '../../../../test/harness/world.ts';
 import { stepWords } from '../../candidature/drafting/steps.messages.ts';
 import { letterSigningWords } from '../../candidature/letters/signing.messages.ts';
+import { planWords } from '../../candidature/plan/page.messages.ts';
 import { dossierNavWords } from '../../core/dossier.messages.ts';
 import { teamPageWords } from './messages.ts';
 
@@ -105,6 +107,21 @@ story(
     );
   },
 );
+
+story('a step opens on where it stands and on its next action', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  await storePlan(world.ctx, 'digital-grenoble-repetition');
+  const head = async (path: string) =>
+    (await lead.get(`${file}/dossier/${path}`)).root.querySelector('.page-head');
+  assert.equal(
+    (await head('plan'))?.querySelector('.button:not([data-kind])')?.text,
+    planWords.addFunding.fr,
+  );
+  assert.match((await head('questions/projet'))?.text ?? '', /\d sur \d+/);
+  const documents = await head('lecture');
+  assert.match(documents?.text ?? '', /Il manque \d+/);
+  for (const end of ['.pdf', '.pptx']) assert.ok(documents?.querySelector(`a[href$="${end}"]`), end);
+});
 
 story('once filed, the team’s page and its home show the stages of the review', async (world) => {
   const lead = await world.enter('mandate/territory-lead');

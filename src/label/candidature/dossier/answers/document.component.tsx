@@ -4,6 +4,7 @@ import type { VNode } from 'preact';
 import type { AskedRequest } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import type { Heading } from '#kit/ui/page-head.tsx';
 import { TurboFrame } from '#kit/ui/turbo-frame.tsx';
 import { Cited } from '../../../core/citation.component.tsx';
 import { dossierNavWords, dossierWords } from '../../../core/dossier.messages.ts';
@@ -47,7 +48,7 @@ interface Shared extends OpenDossier {
 export async function dossierDocument(
   visit: Visit,
   open: OpenDossier,
-): Promise<{ readonly body: VNode; readonly side: VNode }> {
+): Promise<{ readonly body: VNode; readonly side: VNode; readonly heading: Heading }> {
   const { ctx, lang } = visit;
   const w = inLang(dossierWords, lang);
   const { candidature, openKey } = open;
@@ -62,7 +63,10 @@ export async function dossierDocument(
     requests: await awaitedRequests(visit, candidature),
   };
   const groups = tasksOf(content, draft);
-  const figures = progressOf(groups.flatMap(({ tasks }) => tasks).filter(({ kind }) => kind === 'indicator'));
+  const tasks = groups.flatMap((group) => group.tasks);
+  const figures = progressOf(tasks.filter(({ kind }) => kind === 'indicator'));
+  const { done, all } = progressOf(tasks.filter(({ kind }) => kind === 'question'));
+  const heading = { kicker: candidature.title[lang], lead: documentWords.written[lang](done, all) };
   const body = (
     <div class="panel dossier-document">
       {/* Enter presses a form's first button, which would otherwise be an earlier question's. */}
@@ -95,7 +99,7 @@ export async function dossierDocument(
       )}
     </div>
   );
-  return { body, side: <Outline visit={visit} groups={groups} current={openKey} /> };
+  return { heading, body, side: <Outline visit={visit} groups={groups} current={openKey} /> };
 }
 
 interface PartProps extends Shared {

@@ -49,6 +49,10 @@ export const reasonBesideText = {
 } as const;
 
 export const documentWords = {
+  written: {
+    fr: (done: number, all: number) => `Réponses rédigées\u00a0: ${done} sur ${all}`,
+    en: (done: number, all: number) => `Answers written: ${done} of ${all}`,
+  },
   options: { fr: 'Marquer comme prête, ou laisser vide', en: 'Mark as ready, or leave blank' },
   write: { fr: 'Écrire la réponse', en: 'Write the answer' },
   edit: { fr: 'Modifier la réponse', en: 'Edit the answer' },

@@ -394,7 +394,6 @@ async function drawDocument(visit: Visit, answering: Answering): Promise<Respons
   return page(visit, {
     title: dossierNavWords.write[lang],
     ...dossierFrame(lang, candidature),
-    heading: { kicker: candidature.title[lang] },
     ...(await dossierDocument(visit, { candidature, work, openKey: key, editor })),
   });
 }

@@ -18,8 +18,8 @@ export const requestWords = {
   record: { fr: 'Noter les lettres attendues', en: 'Record the expected letters' },
   recordOne: { fr: 'Noter la lettre attendue', en: 'Record the expected letter' },
   withoutMail: {
-    fr: 'Envoyez le modèle de lettre depuis votre messagerie, puis ajoutez les PDF signés. Vous pouvez aussi recueillir les lettres sur la page publique de la candidature.',
-    en: 'Send the model letter from your own mailbox, then add the signed PDFs. You can also collect letters on the application’s public page.',
+    fr: 'Envoyez le modèle de lettre depuis votre messagerie, puis ajoutez les PDF signés.',
+    en: 'Send the model letter from your own mailbox, then add the signed PDFs.',
   },
   addresses: { fr: 'Adresses de ceux qui n’ont pas répondu', en: 'Addresses of those who have not answered' },
   toAsk: { fr: 'Organisations sollicitées', en: 'Organisations to ask' },
