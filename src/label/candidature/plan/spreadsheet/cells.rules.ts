@@ -81,7 +81,13 @@ function unitsOf(
     (cell) => looksLikeNumber(cell) && /[1-9]/.test(cell) && !/[€\p{L}]/u.test(cell),
   );
   const isEuros = numbers.some((cell) => numberIn(cell, 'number', 'fr', 9) >= plainEuros);
-  const doubt = { kind: 'unit', place: { sheet, line: header.line }, options: ['0', '3', '6'] } as const;
+  const texts = [[header, ...rows.slice(0, 1)].flatMap(({ cells }) => cells.find(Boolean) ?? []).join(', ')];
+  const doubt = {
+    kind: 'unit',
+    place: { sheet, line: header.line },
+    texts,
+    options: ['0', '3', '6'],
+  } as const;
   const power =
     numbers.length === 0 ? '0' : ask({ ...doubt, suggested: isEuros ? '0' : undefined }, numbers[0]);
   if (power === undefined) return null;

@@ -16,7 +16,10 @@ export const doubtWords: Readonly<Record<DoubtKind, Said<Sentence>>> = {
     fr: () => 'Quelle est la première année du plan ?',
     en: () => 'What is the plan’s first year?',
   },
-  unit: { fr: () => 'En quelle unité sont les montants ?', en: () => 'What unit are the amounts in?' },
+  unit: {
+    fr: (start) => `En quelle unité sont les montants du tableau « ${start}… » ?`,
+    en: (start) => `What unit are the amounts of the table “${start}…” in?`,
+  },
   mark: { fr: (cell) => `Comment lire « ${cell} » ?`, en: (cell) => `How should “${cell}” be read?` },
   order: {
     fr: () => 'Dans quel ordre les dates sont-elles écrites ?',

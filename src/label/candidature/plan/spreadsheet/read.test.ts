@@ -341,3 +341,9 @@ test('prose, another currency and a file past the limits are refused', async () 
   assert.deepEqual(await faultsOf(list('Financeur', 101)), ['TOO_MANY_FUNDERS']);
   assert.deepEqual(await faultsOf('Action (€);2027;2037\nSalon;1;1'), ['TOO_MANY_YEARS']);
 });
+
+test('each question on a unit names its table', async () => {
+  const { asked } = await importedPlan('Action;2027\nSalon;30000\n\nFinanceur;2027\nRégion;30000');
+  const labels = asked.filter(({ name }) => name.startsWith('unit')).map(({ label }) => label.en);
+  assert.match(labels.join(), /Action, Salon.*Financeur, Région/);
+});
