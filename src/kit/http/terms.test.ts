@@ -20,6 +20,10 @@ test('a totem and a payable amount are explained, but not the command or a compa
   assert.deepEqual(explained('<p>Lancez « totem verify ». Liquidée en 2020.</p>'), []);
 });
 
+test('a totem is not explained at the foot of a page, where it would be taken for the program', () => {
+  assert.deepEqual(explained('<td>Ouvrir le totem</td>'), []);
+});
+
 test('attributes, typed answers and names in capitals are not terms', () => {
   assert.deepEqual(explained('<p title="> CGCT">ACTES NORD</p><textarea>de minimis</textarea>'), []);
 });

@@ -41,8 +41,8 @@ const terms: readonly { readonly letters: string; readonly pattern: RegExp; read
     // The building, not the command.
     pattern: /\b(?:[Ll]e|[Uu]n|[Tt]he|son|leur|du|au|its|a|bâtiment) totem\b/,
     meaning: {
-      fr: 'Totem\u00a0: le bâtiment phare où se retrouvent les start-up d’un territoire.',
-      en: 'Totem: the flagship building where a territory’s startups meet.',
+      fr: 'Un totem est le bâtiment phare où se retrouvent les start-up d’un territoire.',
+      en: 'A totem is the flagship building where a territory’s startups meet.',
     },
   },
   {
@@ -87,9 +87,10 @@ export function withTermsExplained(markup: string, lang: Lang): string {
   let main = markup.slice(start, end);
   const used = terms.filter(({ letters }) => main.includes(letters));
   if (used.length === 0) return markup;
-  for (const { pattern, meaning } of used) {
+  for (const { letters, pattern, meaning } of used) {
     const place = placeOf(pattern, main);
-    if (place === null) continue;
+    // Far from its word, the building would be taken for this program.
+    if (place === null || (place === 'end' && letters === ' totem')) continue;
     const attribute = ` data-term="${meaning[lang]}"`;
     if (place === 'end' || main.startsWith(' data-term=', place)) main += `<p${attribute}></p>`;
     else main = main.slice(0, place) + attribute + main.slice(place);

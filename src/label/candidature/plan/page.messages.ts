@@ -18,7 +18,7 @@ export const planWords = {
   addAction: { fr: 'Ajouter une action', en: 'Add an action' },
   addFunding: { fr: 'Ajouter un financement', en: 'Add a funding line' },
   addTarget: { fr: 'Ajouter une cible', en: 'Add a target' },
-  addMainTarget: { fr: 'Ajouter une cible principale', en: 'Add a main target' },
+  addMainTarget: { fr: 'Ajouter un objectif chiffré', en: 'Add a project target' },
   allTargets: {
     fr: (count: number) => `Voir les ${count} cibles`,
     en: (count: number) => `See all ${count} targets`,

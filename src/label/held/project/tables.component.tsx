@@ -7,6 +7,7 @@ import { formatPartialDate, formatShortDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { RowBar } from '#kit/ui/record/parts-bar.tsx';
+import { shownDates } from '../../candidature/plan/blocks.rules.ts';
 import { planPath } from '../../candidature/plan/paths.rules.ts';
 import { fundingStateNames } from '../../candidature/plan/state-names.rules.ts';
 import { Period } from '../../candidature/plan/tables.component.tsx';
@@ -116,11 +117,17 @@ export function Result({ lang, progress }: { lang: Lang; progress: TargetProgres
 function Dates({ view: { visit, progress }, row }: { view: ProjectView; row: ActionProgress }): VNode {
   const { action, filed, expectedEnd } = row;
   const { lang } = visit;
-  const period = ({ start, end }: ActionProgress['action']): string =>
-    [start, end].map((date) => (date ? formatShortDate(date, lang) : '…')).join(' – ');
+  const period = (one: ActionProgress['action']): string => {
+    const dates = Object.values(shownDates(one));
+    if (!dates.some(Boolean)) return formatPartialDate(null, lang);
+    return [...new Set(dates)].map((date) => (date ? formatShortDate(date, lang) : '…')).join(' – ');
+  };
   return (
     <>
-      <Period plan={{ ...progress.current, years: progress.years }} action={action} />
+      <Period
+        plan={{ ...progress.current, years: progress.years }}
+        action={{ ...action, ...shownDates(action) }}
+      />
       <small class="nowrap">{period(action)}</small>{' '}
       <Filed lang={lang} filed={filed && period(filed)} now={period(action)} />
       {expectedEnd && expectedEnd !== action.end && (
