@@ -25,7 +25,7 @@ export const stepWords = {
   kept: {
     fr: (strengths: number, weaknesses: number) =>
       counted(strengths, 'fr', 'atout') +
-      (weaknesses > 0 ? ` et ${counted(weaknesses, 'fr', 'faiblesse')}` : ''),
+      (weaknesses > 0 ? ` et ${counted(weaknesses, 'fr', 'point faible', 'points faibles')}` : ''),
     en: (strengths: number, weaknesses: number) =>
       counted(strengths, 'en', 'strength') +
       (weaknesses > 0 ? ` and ${counted(weaknesses, 'en', 'weakness', 'weaknesses')}` : ''),
