@@ -134,7 +134,6 @@ onEmpty(
     };
     for (const user of Object.values(users)) await user.open('/mon-espace');
     await prepareCandidature({ user: async (name) => (name === 'Anna' ? users.Anna : users.Bruno) });
-    await users.Anna.follow('Emplois de l’écosystème', 'Emplois de l’écosystème');
     users.Anna.sees('au moins 1 370', '3 entreprises sur 4');
 
     assert.equal(await names(world, 'sort=headcount'), 'Alpha,Beta,Gamma,Delta');

@@ -96,7 +96,7 @@ export class LabelLife {
   /** Fails unless the form is reached by links. */
   async find({ who, path, fields = {} }: Move): Promise<WayForward> {
     const follows = (address: string): boolean =>
-      /\/essai[^/?]*(\/(audit|label|projet|suspension|decision|renouvellement|depot|engagements|dossier(\/(engagements|observations))?))?$/.test(
+      /\/essai[^/?]*(\/(audit|label|projet|suspension|decision|renouvellement|depot|engagements|dossier(\/(engagements|observations|verification))?))?$/.test(
         address,
       );
     const way = await findWayForward(

@@ -85,7 +85,9 @@ async function checkTasks(life: LabelLife, who: Person): Promise<void> {
   for (const task of tasks.filter((one) => !one.text.startsWith('Ouvrir le dossier'))) {
     const page = await visitor.get(task.getAttribute('href') ?? '');
     assert.equal(page.status, 200, task.text);
-    const leadsOn = linksOn(page).some((link) => /\/(projet|depot|suivi\/.+|appels\/brouillons)$/.test(link));
+    const leadsOn = linksOn(page).some((link) =>
+      /\/(projet|depot|verification|suivi\/.+|appels\/brouillons)$/.test(link),
+    );
     assert.ok(waysOn(page).length > 0 || leadsOn, `${task.text} opens ${page.path}, with nothing to do`);
   }
 }

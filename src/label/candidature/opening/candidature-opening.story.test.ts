@@ -169,7 +169,8 @@ story('a call may want a summary first: the office invites, then the team opens 
   assert.match((await world.visitor().get('/boite-locale')).text, /ouvrez votre dossier complet/);
   const draft = await lead.submit(await lead.get(sent.path), 'Ouvrir le brouillon');
   assert.match(draft.path, /2026\/dossier$/);
-  assert.match(draft.text, /Introuvable/, 'what the summary said is in the draft');
+  const figures = await lead.get(`${draft.path}/chiffres`);
+  assert.match(figures.body, /Introuvable/, 'what the summary said is in the draft');
 });
 
 story('candidatures to one call on the same ground are shown on both sides, once known', async (world) => {

@@ -25,7 +25,8 @@ onPeople(
     });
     const edit = async (questions: string) =>
       lead.send((await lead.follow(await lead.get(path), w.editCall)).form(w.save), { questions });
-    const open = async (question: string) => lead.follow(await lead.get(path), question);
+    const open = async (question: string) =>
+      (await lead.follow(await lead.get(path), '4 Réponses')).shows(question);
 
     await edit(`${governance}\nPièce : Statuts`);
     (await open(governance)).shows(text);
