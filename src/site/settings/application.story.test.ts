@@ -98,7 +98,7 @@ onEmpty('once the label is won, the first entry is the project', async (world) =
   const form = (await lead.get(`${root}/externe/decision`)).form(externalWords.save);
   await lead.send(form, { decision: 'awarded', decidedOn: '20/11/2026' });
   const home = await lead.get('/mon-espace');
-  assert.deepEqual([home.path, entriesOf(home)[0]], [`${root}/suivi`, 'Notre projet']);
+  assert.deepEqual([home.path, entriesOf(home)[0]], [`${root}/dossier`, 'Notre projet']);
 });
 
 for (const [purpose, path] of [

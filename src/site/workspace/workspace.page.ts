@@ -93,8 +93,7 @@ async function applicationTab(ctx: Ctx, { role, organisationId }: Mandate): Prom
   const current = await currentApplication(ctx, organisationId);
   if (!current) return tab('application', await applicationStartPath(ctx, role), label);
   const root = `/candidatures/${current.slug}`;
-  if (current.holdsLabel) return tab('application', `${root}/suivi`, words.project, [root]);
-  return tab('application', `${root}/dossier`, label, [root]);
+  return tab('application', `${root}/dossier`, current.holdsLabel ? words.project : label, [root]);
 }
 
 function activitiesTool(state: SiteState): Tool {

@@ -100,16 +100,18 @@ export function funderNewsField(
   { line, years, awardId }: FunderProgress,
   year: number,
   awards: readonly AwardChoice[],
+  purpose: string | null,
 ): FormField<NewsContent> {
+  const funder = purpose ? `${line.funder} (${purpose})` : line.funder;
   const names = Object.fromEntries(awards.map(({ id, name }) => [id, name]));
   if (awardId) names[awardId] ??= '…';
-  const label = said((lang) => `${line.funder} — ${w.received[lang](year)}`);
+  const label = said((lang) => `${funder} — ${w.received[lang](year)}`);
   return ask
     .group({
       cents: (awardId ? ask.fixed(null) : amountField(label, years, year)).named(`received-${line.id}`),
       awardId: ask
         .choice(
-          said((lang) => `${line.funder} — ${w.award[lang]}`),
+          said((lang) => `${funder} — ${w.award[lang]}`),
           names,
           { prompt: '–' },
         )

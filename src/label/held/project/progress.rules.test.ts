@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { samplePlan } from '../../../../test/harness/sample-plan.ts';
 import { noNews } from '../../model/progress.rules.ts';
-import { planProgress } from './progress.rules.ts';
+import { linePurpose, planProgress } from './progress.rules.ts';
 import { progressSums, reviewedYear } from './sums.rules.ts';
 
 function progressOn(day, filed, current, news = []) {
@@ -60,4 +60,16 @@ test('a filed target is followed until the day that it is removed', () => {
 test('the year to take stock of is one of the plan’s', () => {
   assert.equal(reviewedYear({ day: '2027-01-10', years: [2025, 2027, 2028] }), 2025);
   assert.equal(reviewedYear({ day: '2027-01-10', years: [2027, 2028] }), 2027);
+});
+
+test('a funder’s several lines are told apart by their actions', () => {
+  const [first, second] = samplePlan.actions;
+  const line = samplePlan.funding[0];
+  const purposes = (funding) => {
+    const plan = { ...samplePlan, funding };
+    return funding.map((one) => linePurpose(progressOn('2028-02-01', plan, plan), one));
+  };
+  const lines = [first, second].map(({ id }) => ({ ...line, id, actionId: id }));
+  assert.deepEqual(purposes(lines), [first.title, second.title]);
+  assert.deepEqual(purposes([line]), [null]);
 });

@@ -47,6 +47,12 @@ function byId<Row extends { readonly id: string }>(rows: readonly Row[] = [], id
   return rows.find((row) => row.id === id) ?? null;
 }
 
+/** What tells a line from its funder's other lines: its action, or else its words. Null for a funder's only line. */
+export function linePurpose({ actions, funders }: PlanProgress, line: FundingLine): string | null {
+  if (funders.filter((one) => one.line.funder === line.funder).length < 2) return null;
+  return actions.find(({ action }) => action.id === line.actionId)?.action.title ?? line.wording;
+}
+
 /** Today's rows, then the removed ones that were filed or have news. */
 function followedRows<Row extends { readonly id: string }>(
   { news }: Records,

@@ -25,6 +25,7 @@ import {
 } from './fields.component.ts';
 import { newsRefusals, projectWords as w } from './messages.ts';
 import { projectPath, stockPath } from './paths.rules.ts';
+import { linePurpose } from './progress.rules.ts';
 import { readPlanProgress } from './queries.ts';
 import { reviewedYear } from './sums.rules.ts';
 
@@ -61,7 +62,8 @@ async function subjectsOf(
   const funders = progress.funders.map((one): Subject => {
     const { line, years, awardId } = one;
     const cents = awardId ? null : (years.find((amounts) => amounts.year === year)?.actualCents ?? null);
-    const [field, shown] = [funderNewsField(one, year, awards), { ...noNews, year, cents, awardId }];
+    const field = funderNewsField(one, year, awards, linePurpose(progress, line));
+    const shown = { ...noNews, year, cents, awardId };
     return {
       kind: 'funding',
       subjectId: line.id,

@@ -21,7 +21,7 @@ import type {
 import { leadWords } from './leads/messages.ts';
 import { actionStateNames, newsWords, projectWords } from './messages.ts';
 import { requestPath } from './paths.rules.ts';
-import { yearOf } from './progress.rules.ts';
+import { linePurpose, yearOf } from './progress.rules.ts';
 import { type ProgressSums, progressSums } from './sums.rules.ts';
 
 export interface ProjectView {
@@ -255,6 +255,7 @@ export function FundersTable({ view }: { readonly view: ProjectView }): VNode {
               id={line.id}
               name={line.funder}
               notes={[
+                linePurpose(progress, line),
                 line.kind === 'in_kind' && w.inKind,
                 progress.filed && !filed && w.added,
                 awardId && w.fromFund,

@@ -81,10 +81,12 @@ export function fundingBlock(review: PlanReview, lang: Lang): ReviewBlock | null
   const { accounts, progress, year } = review;
   const withdrawn = progress.funders.flatMap(({ line, isWithdrawn }) => (isWithdrawn ? line.id : []));
   const cash = accounts.funders.filter(({ line }) => line.kind === 'cash');
-  const lines = cash.map((one) => {
-    const label = withMark(one.line.funder || w.unnamed, withdrawn.includes(one.line.id) && w.withdrawn);
-    return lineOf(label, { ...accounts, actions: [], funders: [one] }, 'funding', year);
-  });
+  const byFunder = Map.groupBy(cash, ({ line }) =>
+    withMark(line.funder || w.unnamed, withdrawn.includes(line.id) && w.withdrawn),
+  );
+  const lines = [...byFunder].map(([label, funders]) =>
+    lineOf(label, { ...accounts, actions: [], funders }, 'funding', year),
+  );
   return yearTable('funding', lines, review, lang);
 }
 
