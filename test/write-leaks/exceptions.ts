@@ -113,6 +113,8 @@ export const conflictTests: Readonly<Record<string, string>> = {
   '/acteurs/comparaison': 'src/register/observatory/benchmark/benchmark.story.test.ts',
   '/appels/brouillons/:slug': 'src/label/call/call-editor/call-drafts.story.test.ts',
   '/appels/brouillons/:slug/fichier': 'src/label/call/call-editor/call-drafts.story.test.ts',
+  '/candidatures/:slug/dossier/chiffres': 'src/label/candidature/dossier/figures/grid.story.test.ts',
+  '/candidatures/:slug/dossier/plan/pilotes/:id': 'src/label/held/project/leads/leads.story.test.ts',
   '/conseil/seances/:slug/points/:rank/temps': 'src/council/debate/debate.story.test.ts',
   '/donnees-personnelles/conservation': 'src/people/privacy/retention-conflict.story.test.ts',
   '/places/:slug/candidature/pieces': 'src/app/drafts.story.test.ts',
@@ -123,5 +125,6 @@ export const conflictTests: Readonly<Record<string, string>> = {
 /** By route and name, the hidden fields without which a post publishes or mails less, with what it then does. */
 export const hiddenAnswers: Readonly<Record<string, string>> = {
   '/acteurs/imports/:id/application difference': 'imports nothing, and makes the preview again',
+  '/acteurs/imports/:id/colonnes shown': 'imports nothing, and makes the preview, as for a program',
   '/territoire/suivre-une-recherche/:token act': 'stops the mail, as the link in each message does',
 };

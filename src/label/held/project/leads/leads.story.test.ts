@@ -63,6 +63,22 @@ onPeople(
   },
 );
 
+onPeople(
+  'the team does not accept an answer that the lead has corrected since it was shown',
+  async (world) => {
+    const life = await yearLater(world);
+    const [team, paul] = [await life.as('lead'), world.visitor()];
+    const link = await ask(life);
+    await paul.send((await paul.get(link)).form(w.answer), { spent: '40 000' });
+    const shown = await team.get(path);
+    await paul.send((await paul.get(link)).form(w.answer), { spent: '45 000' });
+    const conflict = (await team.send(shown.form(w.accept))).withStatus(409);
+    assert.deepEqual(await standing(life), ['silent', null, null]);
+    await team.send(conflict.form(w.accept));
+    assert.deepEqual(await standing(life), ['underWay', 45_000_00, null]);
+  },
+);
+
 onPeople('a link closes when it is replaced, withdrawn, refused, too old or erased', async (world) => {
   const life = await yearLater(world);
   const [team, paul] = [await life.as('lead'), world.visitor()];
