@@ -56,7 +56,7 @@ import { importCrumbs, importsPath, ownImport } from './layout.page.tsx';
 import { askLinkTargets, proposeLinks } from './links/questions.page.ts';
 import { applyAsPreviewed, previewAsks } from './national/apply.page.ts';
 import { nationalWords } from './national/messages.ts';
-import { nationalParts, saveSentSource, sourceFields, withSourceYear } from './national/source.page.tsx';
+import { nationalParts, saveSentSource, sourceFields } from './national/source.page.tsx';
 import { finalColumns, withLeftOver, withPrivateColumns } from './new-columns.rules.ts';
 import { perimeterOffer } from './perimeter/offer.page.tsx';
 import { askPerimeter } from './perimeter/questions.rules.ts';
@@ -319,6 +319,15 @@ function answersOf(target: ImportTarget, form: Form): Choices['answers'] {
     kind: form.text('kind').slice(0, 40),
     inclusion: reason ? inclusionContent(reason, form.text('reasonOf')) : '',
   };
+}
+
+/** The page suggested its years before it knew the source's date, and no figure is later than its source. */
+function withSourceYear(form: Form, published: string | null): Form {
+  const year = published?.slice(0, 4);
+  const values = { ...form.values };
+  for (const [name, value] of Object.entries(values))
+    if (year && name.startsWith('year-') && Number(value) > Number(year)) values[name] = year;
+  return { ...form, values };
 }
 
 /** POST: asks what is still open, or reads every row with these choices and shows the preview. Nothing enters the register. */

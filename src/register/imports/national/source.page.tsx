@@ -6,7 +6,6 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { standardDate } from '#kit/dates/parse-date.ts';
 import { TextField } from '#kit/forms/fields.tsx';
 import { formWords } from '#kit/forms/messages.ts';
-import type { Form } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { ChoiceFault } from '#kit/imports/answers.ts';
 import type { ChoicesFormProps, FieldState } from '#kit/imports/choices-form.tsx';
@@ -66,15 +65,6 @@ export async function nationalParts(
   for await (const row of withPauses(review.rows)) inside += Number(locate(row).side === 'inside');
   const note = nationalWords.inside[lang](inside);
   return { first, confirm: { label: nationalWords.import[lang], isEmpty: false, note } };
-}
-
-/** The page suggested its years before it knew the source's date, and no figure is later than its source. */
-export function withSourceYear(form: Form, published: string | null): Form {
-  const year = published?.slice(0, 4);
-  const values = { ...form.values };
-  for (const [name, value] of Object.entries(values))
-    if (year && name.startsWith('year-') && Number(value) > Number(year)) values[name] = year;
-  return { ...form, values };
 }
 
 /** Gives the draft the source that was typed. Left blank, it is the team's own file. */
