@@ -53,7 +53,8 @@ const form = fieldForm({
   }),
   mails: { to: cohortWords.selectedContacts },
   act: async (visit, names, sent) => {
-    const [owner, ranking] = [ownerOf(visit), await proposedRanking(visit)];
+    const owner = ownerOf(visit);
+    const ranking = await proposedRanking(visit);
     if (!ranking || namesOf(ranking) !== names) return refuse('RESULT_CHANGED' as const);
     const begun = await startFromRanking(visit.ctx, owner, {
       ...sent,

@@ -81,7 +81,8 @@ async function territoryStep(
 
 function planStep({ lang }: Visit, { slug }: Candidature, plan: Plan, kept: readonly Finding[]): Step {
   const w = inLang(stepWords, lang);
-  const [key, path] = ['plan', planPath(slug)] as const;
+  const key = 'plan';
+  const path = planPath(slug);
   if (plan.actions.length === 0) {
     const action = { path, label: w.writePlan };
     const lines = [w.aboutPlan, { path: planPath(slug, 'import'), label: w.importPlan }];

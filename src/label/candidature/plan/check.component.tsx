@@ -97,6 +97,7 @@ export async function planCheck(visit: Visit, candidature: Candidature): Promise
   const { id, slug, organisationId, state } = candidature;
   if (!mayStillChange(state) || !may(visit.viewer, supportPermissions, 'commitment.manage', organisationId))
     return null;
-  const [plan, findings] = [await readPlan(visit.ctx, id), await planFindings(visit.ctx, id)];
+  const plan = await readPlan(visit.ctx, id);
+  const findings = await planFindings(visit.ctx, id);
   return <PlanRemarks visit={visit} slug={slug} plan={plan} findings={findings} />;
 }

@@ -24,7 +24,8 @@ async function yearLater(world: World): Promise<LabelLife> {
 async function ask(life: LabelLife, answers: Record<string, string> = { email }): Promise<string> {
   const links = async (): Promise<string[]> =>
     (await outbox(life.world, { to: email })).flatMap(({ body }) => /\/pilotes\/[\w-]{43}/.exec(body) ?? []);
-  const [lead, before] = [await life.as('lead'), await links()];
+  const lead = await life.as('lead');
+  const before = await links();
   await lead.send((await lead.get(path)).form(w.send), answers);
   return (await links()).find((link) => !before.includes(link)) ?? assert.fail('no link was mailed');
 }
@@ -38,7 +39,8 @@ onPeople(
   'a lead sees one action, and the answer counts once the team has amended and accepted it',
   async (world) => {
     const life = await yearLater(world);
-    const [team, paul] = [await life.as('lead'), world.visitor()];
+    const team = await life.as('lead');
+    const paul = world.visitor();
     const empty = await team.send((await team.get(path)).form(w.send));
     assert.deepEqual(empty.refusals(), { email: 'REQUIRED' });
     assert.equal((await (await life.as('office')).get(path)).status, 404);
@@ -67,7 +69,8 @@ onPeople(
   'the team does not accept an answer that the lead has corrected since it was shown',
   async (world) => {
     const life = await yearLater(world);
-    const [team, paul] = [await life.as('lead'), world.visitor()];
+    const team = await life.as('lead');
+    const paul = world.visitor();
     const link = await ask(life);
     await paul.send((await paul.get(link)).form(w.answer), { spent: '40 000' });
     const shown = await team.get(path);
@@ -81,7 +84,8 @@ onPeople(
 
 onPeople('a link closes when it is replaced, withdrawn, refused, too old or erased', async (world) => {
   const life = await yearLater(world);
-  const [team, paul] = [await life.as('lead'), world.visitor()];
+  const team = await life.as('lead');
+  const paul = world.visitor();
   const status = async (link: string): Promise<number> => (await paul.get(link)).status;
   const [replaced, withdrawn] = [await ask(life), await ask(life, { known: email })];
   assert.deepEqual(
