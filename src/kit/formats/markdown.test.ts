@@ -11,6 +11,14 @@ test('written and pasted links become links, without the sentence’s punctuatio
   );
 });
 
+test('an address takes neither the next line nor a full stop before a bracket', () => {
+  assert.equal(markdownHtml('[plan](/a\\\nb)'), '<p>[plan](/a\\<br>\nb)</p>\n');
+  assert.equal(
+    markdownHtml('(Voir https://a.example/b.)'),
+    '<p>(Voir <a href="https://a.example/b">https://a.example/b</a>.)</p>\n',
+  );
+});
+
 test('what is not a safe link stays as typed', () => {
   for (const text of [
     '[a](javascript:alert(1))',

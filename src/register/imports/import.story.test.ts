@@ -227,7 +227,7 @@ story(
       ['A1:D1'],
     );
     const columns = await beginImport(lead, new Uint8Array(book), { name: 'membres.xlsx' });
-    assert.match(columns.text, /Feuille ?NoticeMembres/);
+    assert.match(columns.text, /Feuille ?Notice ?Membres/);
     assert.match(columns.text, /2 : Nom, N° SIREN, Depuis, Nom/);
     const page = await checkColumns(lead, columns, { kind: 'sme', c2: 'active_from' });
     assert.match(page.text, /Organisations créées \(3\)/);
