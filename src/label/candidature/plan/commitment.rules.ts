@@ -1,5 +1,5 @@
 // A commitment as a funding line or a target of the plan, and the reverse.
-import type { Commitment } from '#evidence/public.ts';
+import type { Commitment, Target } from '#evidence/public.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { PlanAmount, PlanTarget } from '../../model/plan.rules.ts';
 import type { CommitmentDraft } from '../commitments/commitment-form.rules.ts';
@@ -12,7 +12,11 @@ import { centsWithoutYear } from './sums.rules.ts';
  */
 export type CommitmentDetails = Partial<
   Omit<FundingDraft, 'id' | 'funder' | 'kind'> & Pick<PlanTarget, 'startValue' | 'value'>
-> & { readonly leftWithAction?: true };
+> & {
+  readonly leftWithAction?: true;
+  /** Of a target that has no value for now, which a commitment cannot hold. */
+  readonly indicator?: Target;
+};
 
 export function isFunding({ kind }: Pick<Commitment, 'kind'>): boolean {
   return kind === 'cash' || kind === 'in_kind';
@@ -84,12 +88,12 @@ export function targetCommitment(
   target: PlanTarget,
   carrier: string,
   stored: Commitment | undefined,
+  indicator: Target | undefined = stored?.target,
 ): CommitmentDraft {
   const { wording, value, due } = target;
   const promise = promiseOf(target);
-  const indicator = stored?.target;
   const keepsIndicator = indicator?.name.fr === wording && value !== null;
-  const isSame = keepsIndicator ? indicator.value === value : stored?.wording.fr === promise;
+  const isSame = keepsIndicator ? stored?.target?.value === value : stored?.wording.fr === promise;
   return {
     wording: stored && isSame ? stored.wording : { fr: promise, en: null },
     owner: stored?.owner ?? carrier,

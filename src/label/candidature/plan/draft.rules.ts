@@ -1,4 +1,5 @@
 // A plan as its team enters it, the changes that can be made to it, and the one validation of those changes.
+import type { Target } from '#evidence/public.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { isPartialDate } from '#kit/dates/partial-date.ts';
 import {
@@ -64,7 +65,8 @@ export type PlanChange =
   | { readonly kind: 'head'; readonly head: PlanHead }
   | { readonly kind: 'action'; readonly action: PlanAction }
   | { readonly kind: 'funding'; readonly line: FundingDraft }
-  | { readonly kind: 'target'; readonly target: PlanTarget }
+  /** `indicator` is for a new target. A stored one keeps its own. */
+  | { readonly kind: 'target'; readonly target: PlanTarget; readonly indicator?: Target | undefined }
   | { readonly kind: 'remove'; readonly of: PlanRecordKind; readonly id: string }
   /** The actions that it leaves out come after the others. */
   | { readonly kind: 'order'; readonly actionIds: readonly string[] };

@@ -111,8 +111,12 @@ async function storeCommitments(
   writer: PlanWriter,
   carrier: string,
   before: StoredPlan,
-  after: PlanDraft,
+  changes: readonly PlanChange[],
 ): Promise<Record<string, CommitmentDetails>> {
+  const after = withChanges(before, changes);
+  const given = new Map(
+    changes.flatMap((one) => (one.kind === 'target' ? [[one.target.id, one.indicator]] : [])),
+  );
   const details: Record<string, CommitmentDetails> = {};
   const removedActions = new Set(removedRows(before.actions, after.actions).map(({ id }) => id));
   for (const line of changedRows(before.funding, after.funding)) {
@@ -125,8 +129,11 @@ async function storeCommitments(
   }
   for (const target of changedRows(before.targets, after.targets)) {
     const { id, due, ...own } = target;
-    await storeCommitment(tx, writer, before, id, (stored) => targetCommitment(target, carrier, stored));
-    details[id] = own;
+    const indicator = before.commitments.get(id)?.target ?? before.details[id]?.indicator ?? given.get(id);
+    await storeCommitment(tx, writer, before, id, (stored) =>
+      targetCommitment(target, carrier, stored, indicator),
+    );
+    details[id] = indicator && target.value === null ? { ...own, indicator } : own;
   }
   const removedTargets = removedRows(before.targets, after.targets);
   for (const { id } of [...removedRows(before.funding, after.funding), ...removedTargets])
@@ -154,7 +161,7 @@ export async function writePlan(
   const after = withChanges(before, changes);
   await storeActions(tx, writer, before, after);
   if (changes.some(({ kind }) => kind === 'order')) await storeOrder(tx, candidatureId, after);
-  const details = await storeCommitments(tx, writer, held.carrier ?? held.title_fr, before, after);
+  const details = await storeCommitments(tx, writer, held.carrier ?? held.title_fr, before, changes);
   if (isDeepStrictEqual(before.head, after.head) && Object.keys(details).length === 0) return ok(null);
   const { ambition, period, priorities } = after.head;
   await sql`

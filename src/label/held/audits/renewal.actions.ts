@@ -49,7 +49,7 @@ export async function openRenewal(
       const by = signature(viewer, ctx.now()).person_id;
       const version = await copyDraft(ctx, tx, { from, to: id, content: edition.content, by });
       const followed = await followedPlanId({ db: readOnly(tx) }, label.id, civilDay(ctx.now()));
-      await carryPlan(ctx, tx, { from: followed, to: id, by });
+      await carryPlan(ctx, tx, { from: followed, to: id, by, content: edition.content });
       await tx
         .withTables<LabelTables>()
         .updateTable('label.candidature')

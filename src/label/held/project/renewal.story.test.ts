@@ -8,7 +8,10 @@ import { storedRow } from '../../../../test/harness/stored.ts';
 import type { SeenPage } from '../../../../test/harness/visitor.ts';
 import { onEmpty, onPeople, type World } from '../../../../test/harness/world.ts';
 import { findCandidature } from '../../candidature/candidatures/queries.ts';
-import { readPlan } from '../../candidature/plan/queries.ts';
+import { commitmentWords } from '../../candidature/commitments/messages.ts';
+import { planWords } from '../../candidature/plan/page.messages.ts';
+import { planPath } from '../../candidature/plan/paths.rules.ts';
+import { readPlan, readPlanDraft } from '../../candidature/plan/queries.ts';
 import { externalWords } from '../../elsewhere/external/messages.ts';
 import { copyAfter } from '../audits/queries.ts';
 import { territoryReview } from '../review/queries.ts';
@@ -95,4 +98,37 @@ onEmpty('so does the renewal of a label that was given elsewhere', async (world)
   await addLastNews(world, await storePlan(world.ctx, dossier));
   await sqlOn(world, `update label.external_call set decision = 'awarded', decided_on = '2026-11-23'`);
   await assertCarried(world, await lead.post('/candidatures/externes', { act: 'start', call: '', dossier }));
+});
+
+onEmpty('a renewed target keeps its indicator, even if its value is set later', async (world) => {
+  const lead = await (await ownProgramme(world)).person('Léa', ['territory_lead', 'armor']);
+  const form = (await lead.get('/candidatures/externes/nouveau')).form(externalWords.create);
+  const { path } = await lead.send(form, {
+    title: 'Armor',
+    callName: 'Appel',
+    questions: '# Projet\nLequel ?',
+  });
+  const indicator = 'directory:territory_companies';
+  const promise = { wording: 'Grandir', owner: 'Équipe', kind: 'result', target_indicator: indicator };
+  await lead.send((await lead.get(`${path}/engagements`)).form(commitmentWords.add), {
+    ...promise,
+    target_value: '900',
+  });
+  await sqlOn(world, `update label.external_call set decision = 'awarded', decided_on = '2026-11-23'`);
+  const page = await lead.post('/candidatures/externes', {
+    act: 'start',
+    call: '',
+    dossier: path.split('/')[2],
+  });
+  const { id, slug } = (await findCandidature(world.ctx, page.path.split('/')[2])) ?? assert.fail();
+  const measured = async (): Promise<unknown[]> =>
+    [...(await readPlanDraft(world.ctx, id)).commitments.values()].map(({ target }) => [
+      target?.indicator,
+      target?.value,
+    ]);
+  assert.deepEqual(await measured(), [[indicator, 900]]);
+  const [target] = (await readPlan(world.ctx, id)).targets;
+  for (const value of ['', '950'])
+    await lead.send((await lead.get(planPath(slug, target.id))).form(planWords.save), { value });
+  assert.deepEqual(await measured(), [[indicator, 950]]);
 });
