@@ -267,12 +267,12 @@ export interface Declaration<Ctx> {
     ctx: Ctx,
     label: { readonly slug: string; readonly organisationId: string; readonly standing: string },
   ) => Promise<{ readonly id: string; readonly name: string }[]>;
-  /** Reads what an award has paid up to a day, less what was paid back: cents by year. */
+  /** Reads what an award has paid up to a day, less what was paid back: cents by year. Null once all its entries are reversed. */
   readonly findAwardPayments?: (
     ctx: { readonly db: ReadDb },
     id: string,
     day: string,
-  ) => Promise<Map<number, number>>;
+  ) => Promise<Map<number, number> | null>;
   /** Mails those who asked for a meeting at a mission, in the transaction that changes it. */
   readonly tellMeetings?: (tx: Tx, ctx: Ctx, news: MeetingNews) => Promise<void>;
   readonly obligations?: readonly ObligationShape<Ctx>[];

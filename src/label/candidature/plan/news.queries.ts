@@ -12,7 +12,10 @@ export async function readNews(ctx: Pick<Ctx, 'db'>, candidatureId: string): Pro
   return rows;
 }
 
-/** By the funding line's id, up to `day` if it is given. The first line that names an award has that award's payments. */
+/**
+ * By the funding line's id, up to `day` if it is given. The first line that names an award has that award's payments.
+ * A line whose award was undone has its typed amounts again.
+ */
 export async function readReceipts(
   ctx: Pick<Ctx, 'db'> & Partial<Pick<Ctx, 'data'>>,
   candidatureId: string,
@@ -24,10 +27,12 @@ export async function readReceipts(
   const paidBy = ctx.data?.find((one) => one.findAwardPayments)?.findAwardPayments;
   const receipts = new Map<string, Receipts>();
   for (const [id, all] of Map.groupBy(news, ({ subjectId }) => subjectId ?? '')) {
-    const awardId = all.at(-1)?.awardId ?? null;
+    const named = all.at(-1)?.awardId ?? null;
+    const payments = named === null ? null : await paidBy?.(ctx, named, day);
+    const awardId = payments === null ? null : named;
     const typed = awardId ? [] : all.filter((one) => one.day <= day);
-    const isNew = awardId && ![...receipts.values()].some((one) => one.awardId === awardId);
-    const byYear = (isNew && (await paidBy?.(ctx, awardId, day))) || amountsByYear(typed);
+    const isNew = ![...receipts.values()].some((one) => one.awardId === awardId);
+    const byYear = (isNew && payments) || amountsByYear(typed);
     receipts.set(id, { awardId, day: typed.at(-1)?.day ?? null, byYear });
   }
   return receipts;

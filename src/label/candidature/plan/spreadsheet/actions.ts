@@ -11,6 +11,7 @@ import { holdWithValidity } from '../../candidatures/locks.queries.ts';
 import { lockDraft } from '../../dossier/draft.actions.ts';
 import type { PlanChange, PlanDraft, PlanFaultCode } from '../draft.rules.ts';
 import { planStage } from '../labelled.queries.ts';
+import { readNews } from '../news.queries.ts';
 import { readPlan, readPlanDraft } from '../queries.ts';
 import { writePlan } from '../store.actions.ts';
 import {
@@ -108,7 +109,10 @@ export function undoPlanImport(
       const reader = { db: readOnly(tx) };
       const { funding } = await readPlan(reader, candidatureId);
       const evidenced = new Set(funding.filter(hasEvidence).map((line) => line.id));
-      const changes = undoChanges(rows[0].changes, await readPlanDraft(reader, candidatureId), evidenced);
+      const news = (await readNews(reader, candidatureId)).filter(({ status }) => status !== 'withdrawn');
+      const followed = new Set(news.flatMap((one) => [one.subjectId ?? '', ...Object.keys(one.results)]));
+      const current = await readPlanDraft(reader, candidatureId);
+      const changes = undoChanges(rows[0].changes, current, evidenced, followed);
       return write(tx, viewer, candidatureId, changes, ctx.now());
     },
   });

@@ -116,27 +116,29 @@ function withRowsBack<Row extends Identified>(
 
 /**
  * Takes an import back, and spares what was done since: an edited field, an added line that was edited or is now
- * used, and a line that would no longer be valid. `evidenced` are the funding lines that have a letter or a vote.
+ * used, and a line that would no longer be valid. `evidenced` are the funding lines that have a letter or a vote,
+ * and `followed` the records that have news.
  */
 export function undoChanges(
   { before, after }: ImportRecord,
   current: PlanDraft,
   evidenced: ReadonlySet<string>,
+  followed: ReadonlySet<string> = new Set(),
 ): PlanChange[] {
   const plans = [before, after, current];
   const funding = withRowsBack(
     plans.map((plan) => plan.funding),
-    (id) => evidenced.has(id),
+    (id) => evidenced.has(id) || followed.has(id),
     (former, imported, line) => withLineBack(former, imported, line, evidenced.has(line.id)),
   );
   const targets = withRowsBack(
     plans.map((plan) => plan.targets),
-    () => false,
+    (id) => followed.has(id),
   );
   const links = new Set([...funding, ...targets].map(({ actionId }) => actionId));
   const restored = withRowsBack(
     plans.map((plan) => plan.actions),
-    (id) => links.has(id),
+    (id) => links.has(id) || followed.has(id),
   );
   const head = withFieldsBack(before.head, after.head, current.head);
   const changesWith = (actions: PlanDraft['actions']): PlanChange[] => {

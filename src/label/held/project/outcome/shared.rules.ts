@@ -62,7 +62,12 @@ const news = z.object({
   state: z.enum(reportedStates).nullable(),
   expectedEnd: date.nullable(),
   year: year.nullable(),
-  cents: cents.nullable().describe('All that was spent or received in `year`'),
+  cents: z
+    .int()
+    .min(-planCentsMax)
+    .max(planCentsMax)
+    .nullable()
+    .describe('All that was spent or received in `year`, less what was paid back'),
   results: z.record(id, z.number().nullable()),
 });
 
