@@ -38,7 +38,7 @@ import type { Live } from '#kit/live/live.ts';
 import { answerFailure, type Log, refuseVisit, visitOf } from '#kit/ui/handle.ts';
 import { rateLimitAnswer } from '#kit/ui/rate-limit-page.tsx';
 import { unavailableAnswer } from '#kit/ui/unavailable-page.tsx';
-import { namedSubjects, presentSiteOf, rejectedPledges } from '#label/public.ts';
+import { namedSubjects, paidPledges, presentSiteOf, rejectedPledges } from '#label/public.ts';
 import { jobsSince, labelFigures, labelMention, networkReads } from '#network/parts.tsx';
 import { labelResults } from '#network/progress/label-results.page.tsx';
 import { applicantSite, officeLabelCalls } from '#network/public.ts';
@@ -425,6 +425,7 @@ export function visitWith(
     presentSiteOf,
     namedSubjects,
     rejectedPledges,
+    paidPledges,
     requestOwnSite,
     renameSite,
     labelMention,

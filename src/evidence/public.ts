@@ -1,6 +1,7 @@
 // The door that answers: views, their types, and the pure rules that others must apply in the same way.
 
 export { commitmentOnlyEvents } from './commitments/events.rules.ts';
+export { openPledges, withPayment } from './commitments/payments.rules.ts';
 export { cachedCommitments, commitmentsOf, findCommitment, listCommitments } from './commitments/queries.ts';
 export { reportedCommitments } from './commitments/reports.queries.ts';
 export type {

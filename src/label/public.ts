@@ -50,6 +50,7 @@ export { type LabelGrant, labelHolder } from './examination/decisions/grants.rul
 export { type CallWinners, callWinners, type Winner } from './examination/decisions/winners/queries.ts';
 export { type LabelStart, type LabelTarget, labelStarts } from './held/audits/starts.queries.ts';
 export { ownSiteCommitments, sharedCommitments } from './held/follow-up/own-site.queries.ts';
+export { paidPledges, withPayments } from './held/follow-up/payments.queries.ts';
 export type { PublicCommitment } from './held/follow-up/public-commitment.rules.ts';
 export { officeCommitments, publicCommitments } from './held/follow-up/public-commitments.queries.ts';
 export { type ApplicantLabel, applicantLabels } from './held/network/applicants.queries.ts';

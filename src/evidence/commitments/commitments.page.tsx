@@ -19,6 +19,7 @@ import { Corrections } from '../corrections/list.component.tsx';
 import { correctionsOf } from '../corrections/queries.ts';
 import { Mark, MarksKey, SourceLine } from '../sources/citation.component.tsx';
 import { CommitmentCard, commitmentRow, meansFirst, Worded } from './commitment.component.tsx';
+import { openPledges, withPayment } from './payments.rules.ts';
 import { findCommitment, listCommitments } from './queries.ts';
 
 interface Group {
@@ -46,7 +47,10 @@ function Rejection({ visit }: { visit: Visit }): VNode {
 /** By application: this site's first, then real ones before rehearsals, and last what belongs to none. */
 async function groupsOf({ ctx, site, lang }: Visit): Promise<Group[]> {
   const named = await site.namedSubjects?.(ctx);
-  const bySubject = Map.groupBy(await listCommitments(ctx), (one) => named?.get(one.subject));
+  const stored = await listCommitments(ctx);
+  const paid = await site.paidPledges?.(ctx, openPledges(stored));
+  const all = stored.map((one) => withPayment(one, paid));
+  const bySubject = Map.groupBy(all, (one) => named?.get(one.subject));
   const rank = ({ subject }: Group): number =>
     subject ? (subject.territoryId === ctx.territory?.id ? 0 : 2) + Number(subject.isRehearsal) : 4;
   const name = ({ subject }: Group): string => subject?.title[lang] ?? '';
@@ -154,7 +158,8 @@ function SumCard({ visit, label, sum }: { visit: Visit; label: string; sum: Sum 
 /** GET /engagements/:id: the first words, and everything added since. */
 export const showPublicCommitment: Screen = async (visit) => {
   const w = inLang(commitmentPageWords, visit.lang);
-  const commitment = found(await findCommitment(visit.ctx, visit.params['id'] ?? ''));
+  const stored = found(await findCommitment(visit.ctx, visit.params['id'] ?? ''));
+  const commitment = withPayment(stored, await visit.site.paidPledges?.(visit.ctx, openPledges([stored])));
   // A draft's commitment is its authors' business: nothing here tells that it exists.
   const { wording, note, events, publishedAt } = commitment;
   if (publishedAt === null) throw new Stop('NOT_FOUND');

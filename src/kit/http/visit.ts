@@ -188,6 +188,11 @@ export interface SiteFrame {
   readonly namedSubjects?: (ctx: Pick<Ctx, 'db'>) => Promise<ReadonlyMap<string, NamedSubject>>;
   /** The ids of this subject's commitments whose council rejected the resolution. */
   readonly rejectedPledges?: (ctx: Pick<Ctx, 'db'>, subject: string) => Promise<string[]>;
+  /** Of these amounts in cents, by commitment, those that were received in full, with the year. */
+  readonly paidPledges?: (
+    ctx: Pick<Ctx, 'db'>,
+    pledges: ReadonlyMap<string, number>,
+  ) => Promise<Map<string, string>>;
   /** Today's address of the site from which a dossier was imported. */
   readonly presentSiteOf?: (visit: Visit, subject: string) => Promise<string | null>;
   /** What the network has read of the territory that holds this label: each measure's latest figure first. */

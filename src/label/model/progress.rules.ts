@@ -74,6 +74,8 @@ export interface ActionProgress {
   readonly reportedState: ReportedState | null;
   readonly expectedEnd: PartialDate | null;
   readonly years: readonly YearAmounts[];
+  /** For one that was added after the filing: the year of its start, or else of its addition. Earlier years owe it nothing. */
+  readonly firstYear: number | null;
   readonly targets: readonly TargetProgress[];
   /** The day of the latest news, and the latest text, which may be blank. */
   readonly lastNews: { readonly day: string; readonly text: string } | null;
@@ -90,6 +92,8 @@ export interface FunderProgress {
   readonly filed: FundingLine | null;
   readonly isWithdrawn: boolean;
   readonly years: readonly YearAmounts[];
+  /** For one that was added after the filing: the year of its addition. Earlier years expect nothing from it. */
+  readonly firstYear: number | null;
   /** What was received in no stated year, such as a delivery that an earlier release stored. */
   readonly undatedCents: number | null;
   /** Its amounts are the payments of this award, and nobody types them. */
@@ -129,6 +133,11 @@ export interface Receipts {
 /** The last word on each year. `news` is oldest first. */
 export function amountsByYear(news: readonly NewsContent[]): Map<number, number | null> {
   return new Map(news.flatMap(({ year, cents }) => (year === null ? [] : [[year, cents] as const])));
+}
+
+/** Both the plan's line and its public commitment read this. */
+export function isPaidInFull(receipts: Receipts | undefined, totalCents: number | null): boolean {
+  return totalCents !== null && totalCents > 0 && knownSum(receipts?.byYear.values() ?? []) >= totalCents;
 }
 
 export function knownSum(cents: Iterable<number | null>): number {

@@ -5,7 +5,7 @@ import { hasArea, isOffered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Scope } from '#kit/context/scope.ts';
 import type { AwardLabels } from '#kit/http/network-reads.ts';
-import { type CandidatureThread, evidenceSlug } from '#label/public.ts';
+import { type CandidatureThread, evidenceSlug, withPayments } from '#label/public.ts';
 import { findScope } from '#people/public.ts';
 
 export interface Thread extends CandidatureThread {
@@ -32,13 +32,14 @@ export async function completeThread(
     ? await readAwards(ctx, (one) => one.envelope.standing === books)
     : [];
   const hasMeetings = isOffered(ctx, { path: '/conseil' });
+  const commitments = await withPayments(ctx, await commitmentsOf(ctx, subject));
   return {
     ...label,
     territory,
     published:
       territory && !label.file && books === 'real' ? await figuresOf({ ...ctx, territory }, slugs) : [],
     deliberations: hasMeetings ? (await citedDeliberations(ctx, subject)).toReversed() : [],
-    commitments: (await commitmentsOf(ctx, subject)).filter((one) => label.ours || one.publishedAt !== null),
+    commitments: commitments.filter((one) => label.ours || one.publishedAt !== null),
     awards: awards.filter((one) => {
       const { labelSlug = null, basis } = awardLabels?.get(one.id) ?? {};
       const isUnplaced =

@@ -42,7 +42,7 @@ export async function readLedger(ctx: Ctx, period: Period): Promise<Ledger> {
 }
 
 export const readCommitments: typeof publicCommitments = cached({
-  dependsOn: ['label', 'evidence'],
+  dependsOn: ['label', 'evidence', 'funding'],
   load: publicCommitments,
 });
 

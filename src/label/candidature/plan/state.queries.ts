@@ -6,7 +6,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { undeliveredAbout } from '#people/public.ts';
 import type { Outcome } from '../../model/commitment-standing.rules.ts';
-import { knownSum } from '../../model/progress.rules.ts';
+import { isPaidInFull } from '../../model/progress.rules.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { citedResolutions } from '../commitments/resolutions.queries.ts';
 import type { DossierCommitment } from '../commitments/status.queries.ts';
@@ -159,9 +159,8 @@ export async function fundingStates(
     ...(await fromNotes(ctx, candidatureId, commitments)),
     ...(await fromVotes(ctx, candidatureId, commitments)),
     ...commitments.flatMap(({ id, line: { amount } }): Found[] => {
-      const { byYear, day = null } = receipts.get(id) ?? {};
-      const isPaid = amount.totalCents && knownSum(byYear?.values() ?? []) >= amount.totalCents;
-      return isPaid ? [{ id, state: 'paid', day }] : [];
+      const own = receipts.get(id);
+      return isPaidInFull(own, amount.totalCents) ? [{ id, state: 'paid', day: own?.day ?? null }] : [];
     }),
     ...deliveries.flatMap(({ id, day, isCurrent }): Found[] =>
       isCurrent ? [{ id, state: 'paid', day }] : [],

@@ -6,6 +6,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { isExampleLabel, isStoryLabel } from '../../candidature/candidatures/example-label.queries.ts';
 import { grantedRenewals } from '../../candidature/commitments/label-commitments.queries.ts';
 import type { OfficeCommitment } from '../../model/office-application.rules.ts';
+import { withPayments } from './payments.queries.ts';
 import { hadHappened } from './progress.rules.ts';
 import {
   type Noted,
@@ -45,7 +46,7 @@ async function readPublished(ctx: Pick<Ctx, 'db'>): Promise<Published[]> {
     ctx.db,
   );
   const deliveries = Map.groupBy(rows, (one) => one.commitmentId);
-  return (await cachedCommitments(ctx)).flatMap((one) => {
+  return (await withPayments(ctx, await cachedCommitments(ctx))).flatMap((one) => {
     const renewal = renewals.get(one.subject);
     const slug = slugs.get(renewal ? `label/candidature/${renewal.labelId}` : one.subject);
     const commitment = renewal ? { ...one, asOf: civilDay(renewal.grantedAt) } : one;

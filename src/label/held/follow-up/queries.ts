@@ -14,6 +14,7 @@ import {
 import type { LifeTables } from '../../model/label-life.tables.ts';
 import type { Delivery } from './commitment-facts.rules.ts';
 import type { Meeting } from './follow-up-form.rules.ts';
+import { withPayments } from './payments.queries.ts';
 import { followedOf } from './progress.rules.ts';
 
 /** A published commitment with everything that followed. */
@@ -33,7 +34,7 @@ export async function readFollowUp(
   candidatureId: string,
   withUnpublished = false,
 ): Promise<Followed[]> {
-  const commitments = await commitmentsWithRenewals(ctx, candidatureId);
+  const commitments = await withPayments(ctx, await commitmentsWithRenewals(ctx, candidatureId));
   const deliveries = await readDeliveries(ctx, commitments);
   const today = civilDay(ctx.now());
   return commitments
