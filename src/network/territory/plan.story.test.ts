@@ -6,10 +6,12 @@ import { readOutcome } from '#label/held/project/outcome/queries.ts';
 import { addFirstYear, addNews, labelWithPlan, planId } from '../../../test/harness/followed-plan.ts';
 import { labelId, labelTitle } from '../../../test/harness/label-life.ts';
 import { order } from '../../../test/harness/network-site.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
 import { ownProgramme } from '../../../test/harness/own-programme.ts';
 import { followOfficeAt } from '../../../test/harness/own-site-steps.ts';
 import { storePlan } from '../../../test/harness/store-plan.ts';
 import { storedRow } from '../../../test/harness/stored.ts';
+import { playThreeYears } from '../../../test/harness/three-years.ts';
 import { serve, withOtherSite } from '../../../test/harness/two-sites.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
@@ -59,22 +61,47 @@ onPeople(
   },
 );
 
+/** The office has given the label, and the team's own site holds the dossier that it submitted. */
+async function twoSites(world: World, home: World) {
+  const life = await labelWithPlan(world);
+  const { person } = await ownProgramme(home);
+  const founder = await person('Léa', ['territory_lead', 'armor']);
+  const callName = String((await storedRow(world, 'label.edition'))['name_fr']);
+  const form = (await founder.get('/candidatures/externes/nouveau')).form(externalWords.create);
+  const { path: dossier } = await founder.send(form, {
+    title: 'Armor',
+    callName,
+    questions: '# Projet\nLequel ?',
+  });
+  const id = await storePlan(home.ctx, dossier.split('/')[2]);
+  const submission = await founder.get(dossier.replace(/dossier$/, 'externe/depot'));
+  await founder.send(submission.form(externalWords.save), { filedOn: '01/11/2026' });
+  const officeSite = await serve(world);
+  await order(world, 'add', (await serve(home)).url, { label: 'essai' });
+  await followOfficeAt(founder, officeSite.url);
+  return { life, person, founder, dossier, id };
+}
+
+onPeople('three years across two sites agree with the same books', (world) =>
+  withOtherSite(world, async (home) => {
+    const { life, person, founder, dossier, id } = await twoSites(world, home);
+    // A fictitious person opens a rehearsal, which no report gives.
+    await sqlOn(home, `update label.candidature set standing = 'real'`);
+    await publish(founder, dossier, true);
+    const on = async (day: string): Promise<Visitor> => {
+      await life.on(day);
+      home.at(world.ctx.now().toISOString());
+      return person(`Lou ${day}`, ['territory_lead', 'armor']);
+    };
+    const share = (): Promise<unknown> => order(world, 'refresh');
+    const slug = dossier.split('/')[2];
+    await playThreeYears(life, { world: home, slug, id, prefix: '/territoires/armor', on, share });
+  }),
+);
+
 onPeople('across two sites the office computes the same from the summary, on its own day', (world) =>
   withOtherSite(world, async (home) => {
-    const life = await labelWithPlan(world);
-    const { person } = await ownProgramme(home);
-    const founder = await person('Léa', ['territory_lead', 'armor']);
-    const callName = String((await storedRow(world, 'label.edition'))['name_fr']);
-    const form = (await founder.get('/candidatures/externes/nouveau')).form(externalWords.create);
-    const { path: dossier } = await founder.send(form, {
-      title: 'Armor',
-      callName,
-      questions: '# Projet\nLequel ?',
-    });
-    const id = await storePlan(home.ctx, dossier.split('/')[2]);
-    const officeSite = await serve(world);
-    await order(world, 'add', (await serve(home)).url, { label: 'essai' });
-    await followOfficeAt(founder, officeSite.url);
+    const { life, person, dossier, id } = await twoSites(world, home);
     await life.on('2028-01-05');
     home.at('2028-01-05T09:00:00Z');
     await addFirstYear(home, id);

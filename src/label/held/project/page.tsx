@@ -143,6 +143,7 @@ function tabsOf(
     current: shown === vue,
   });
   const others = [
+    ...(progress.funders.length > 0 ? [tab('financeurs', w.funders)] : []),
     ...(progress.targets.length > 0 ? [tab('resultats', w.targets)] : []),
     tab('historique', w.history),
     ...(filedNumber
@@ -151,7 +152,7 @@ function tabsOf(
     tab(applicationView, w.application),
   ];
   return [
-    { path: projectPath(slug), label: w.overview, current: others.every(({ current }) => !current) },
+    { path: projectPath(slug), label: w.actions, current: others.every(({ current }) => !current) },
     ...others,
   ];
 }
@@ -203,6 +204,7 @@ async function showProject(
       body: (
         <div class="project">
           {tabs[0]?.current && <Overview view={view} />}
+          {shown === 'financeurs' && <FundersTable view={{ ...view, year: null }} byYear />}
           {shown === 'resultats' && <Targets view={view} />}
           {shown === 'historique' && <History view={view} news={news} />}
         </div>

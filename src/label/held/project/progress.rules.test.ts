@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { samplePlan } from '../../../../test/harness/sample-plan.ts';
 import { noNews } from '../../model/progress.rules.ts';
-import { linePurpose, planProgress } from './progress.rules.ts';
+import { arrearsOf, linePurpose, planProgress } from './progress.rules.ts';
 import { progressSums, reviewedYear } from './sums.rules.ts';
 
 function progressOn(day, filed, current, news = []) {
@@ -55,6 +55,23 @@ test('a filed target is followed until the day that it is removed', () => {
     progressOn(day, { ...samplePlan, targets: [target] }, { ...samplePlan, targets: [] }, [removal]).targets
       .length;
   assert.deepEqual([countOn('2028-12-31'), countOn('2029-09-01')], [1, 0]);
+});
+
+test('a funder is late for the years that are over, until it makes up for them', () => {
+  const owed = (day, ...paid) => {
+    const years = [2027, 2028].map((year, rank) => ({
+      year,
+      plannedCents: 100,
+      actualCents: paid[rank] ?? null,
+    }));
+    return arrearsOf({ line: samplePlan.funding[0], years, isWithdrawn: false }, day);
+  };
+  assert.equal(owed('2027-12-31', 40), null);
+  assert.deepEqual(owed('2028-01-01', 40), { year: 2027, cents: 60 });
+  assert.equal(owed('2028-06-01', 40, 60), null);
+  assert.deepEqual(owed('2029-01-01', 40, 60), { year: 2028, cents: 100 });
+  assert.equal(owed('2028-04-29'), null);
+  assert.deepEqual(owed('2028-04-30'), { year: 2027, cents: null });
 });
 
 test('the year to take stock of is one of the plan’s', () => {

@@ -76,24 +76,35 @@ function removalDay({ news, day }: Records, current: readonly { id: string }[], 
   return removal <= day ? removal : null;
 }
 
-/** When an action came into the filed plan: its first news is then the reason for adding it. */
+/** When an action or a funder came into the filed plan: its first news is then the reason for adding it. */
 function additionDay({ filed, news }: Records, id: string): string | null {
-  const first = filed && !byId(filed.actions, id) ? news.find((one) => one.subjectId === id) : undefined;
+  const isAdded = filed && !byId(filed.actions, id) && !byId(filed.funding, id);
+  const first = isAdded ? news.find((one) => one.subjectId === id) : undefined;
   return first?.kind === 'change' && first.state === null ? first.day : null;
+}
+
+function firstYearOf(records: Records, id: string, start: PartialDate | null): number | null {
+  const added = additionDay(records, id);
+  return added === null ? null : yearOf(start ?? added);
 }
 
 function yearAmounts(
   records: Records,
-  amounts: { readonly filed: PlanAmount | undefined; readonly planned: PlanAmount },
+  amounts: {
+    readonly filed: PlanAmount | undefined;
+    readonly planned: PlanAmount;
+    readonly firstYear: number | null;
+  },
   actual: ReadonlyMap<number, number | null>,
   ended: PartialDate | null,
 ): YearAmounts[] {
   return records.years.map((year) => {
     const actualCents = actual.get(year) ?? null;
+    const plannedCents = inYear(amounts.planned, year) ?? (year < (amounts.firstYear ?? year) ? 0 : null);
     return {
       year,
       filedCents: amounts.filed ? inYear(amounts.filed, year) : records.filed && 0,
-      plannedCents: ended && year >= yearOf(ended) ? (actualCents ?? 0) : inYear(amounts.planned, year),
+      plannedCents: ended && year >= yearOf(ended) ? (actualCents ?? 0) : plannedCents,
       actualCents,
     };
   });
@@ -160,15 +171,17 @@ function actionProgress(
   const silentDays = quietDays > silenceDays ? quietDays : null;
   const filed = byId(records.filed?.actions, action.id);
   const spent = amountsByYear(own);
+  const firstYear = firstYearOf(records, action.id, action.start);
   return {
     action,
     filed,
     state: silentDays && state !== 'late' ? 'silent' : state,
     reportedState: said?.state ?? null,
     expectedEnd: said?.expectedEnd ?? null,
+    firstYear,
     years: yearAmounts(
       records,
-      { filed: filed?.cost, planned: action.cost },
+      { filed: filed?.cost, planned: action.cost, firstYear },
       spent,
       costEnd(action.start, spent, ended),
     ),
@@ -201,19 +214,41 @@ function funderProgress(records: Records, line: FundingLine): FunderProgress {
   const broken = records.broken.get(line.id);
   const ended = broken && earliestDay(broken) <= day ? broken : removalDay(records, current.funding, line.id);
   const filed = byId(records.filed?.funding, line.id);
+  const firstYear = firstYearOf(records, line.id, null);
   return {
     line,
     filed,
     isWithdrawn: ended !== null,
+    firstYear,
     years: yearAmounts(
       records,
-      { filed: filed?.amount, planned: amount },
+      { filed: filed?.amount, planned: amount, firstYear },
       actual,
       broken ? ended : costEnd(null, actual, ended),
     ),
     undatedCents: isPaid && amount.totalCents === null ? null : rest,
     awardId: receipts?.awardId ?? null,
   };
+}
+
+/** What a funder still owes for the years that are over. */
+export interface Arrears {
+  /** The last of those years in which something was due. */
+  readonly year: number;
+  /** Null if an amount is still not known `silenceDays` after its year. */
+  readonly cents: number | null;
+}
+
+/** Null if it owes nothing. A payment in a later year makes up for an earlier one. */
+export function arrearsOf({ line, years, isWithdrawn }: FunderProgress, day: string): Arrears | null {
+  const due = years.filter(({ year, plannedCents }) => year < yearOf(day) && plannedCents);
+  const year = due.at(-1)?.year;
+  if (year === undefined || isWithdrawn || line.kind !== 'cash' || line.state === 'paid') return null;
+  const cents = knownSum(due.map((one) => one.plannedCents)) - knownSum(years.map((one) => one.actualCents));
+  if (cents <= 0) return null;
+  const unknown = due.find(({ actualCents }) => actualCents === null);
+  if (!unknown) return { year, cents };
+  return daysBetween(`${unknown.year}-12-31`, day) > silenceDays ? { year, cents: null } : null;
 }
 
 function removedLine(edit: Edit): FundingLine[] {

@@ -1,192 +1,70 @@
 import assert from 'node:assert/strict';
-import { valueText } from '#kit/blocks/value.ts';
 import { finishRestore } from '#site/restore/finish.actions.ts';
 import { readObligations } from '#site/restore/queries.ts';
 import { neverRestored } from '#site/restore/rules.ts';
 import { addFirstYear, addNews, labelWithPlan, planId } from '../../../../test/harness/followed-plan.ts';
-import { labelId } from '../../../../test/harness/label-life.ts';
+import { labelId, moves } from '../../../../test/harness/label-life.ts';
 import { sqlOn } from '../../../../test/harness/other-file.ts';
 import type { Answers } from '../../../../test/harness/seen-form.ts';
 import { storePlan } from '../../../../test/harness/store-plan.ts';
 import { storedRow } from '../../../../test/harness/stored.ts';
+import {
+  hasState,
+  pageAgrees,
+  paid2027,
+  playThreeYears,
+  spent2027,
+} from '../../../../test/harness/three-years.ts';
 import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
 import { onPeople, story } from '../../../../test/harness/world.ts';
 import { commitmentWords } from '../../candidature/commitments/messages.ts';
-import { planWords, recordWords } from '../../candidature/plan/page.messages.ts';
+import { planWords } from '../../candidature/plan/page.messages.ts';
 import { readPlan } from '../../candidature/plan/queries.ts';
 import { externalWords } from '../../elsewhere/external/messages.ts';
-import { actionStateNames, newsRefusals, newsWords, projectWords as w } from './messages.ts';
+import { publicCommitments } from '../follow-up/public-commitments.queries.ts';
+import { projectWords as w } from './messages.ts';
 import { publicationPath } from './paths.rules.ts';
 import { readPlanProgress } from './queries.ts';
 import { progressSums } from './sums.rules.ts';
 
 const home = '/candidatures/essai/dossier';
-const lab = 'Du laboratoire à l’entreprise';
 const totem = 'Ouvrir le totem';
-const accelerator = 'Accélérateur industriel';
 const client = 'Premier client public';
-const abroad = 'Champions à l’étranger';
-const staff = 'Équipe d’animation';
-
-/** Thousands of euros, by name. */
-type Book = Record<string, number>;
-
-function sum(book: Book): number {
-  return Object.values(book).reduce((total, thousands) => total + thousands * 100_000, 0);
-}
-
-function typed(field: string, book: Book): Answers {
-  return Object.fromEntries(
-    Object.entries(book).map(([name, one]) => [`${field}-${planId(name)}`, `${one}000`]),
-  );
-}
-
-function about(name: string, answers: Record<string, string>): Answers {
-  return Object.fromEntries(Object.entries(answers).map(([field, one]) => [`${field}-${planId(name)}`, one]));
-}
 
 async function takeStock(lead: Visitor, answers: Answers, page = home): Promise<SeenPage> {
   return lead.send((await lead.follow(await lead.get(page), w.takeStock)).form(w.save), answers);
 }
 
-function hasState(page: SeenPage, title: string, state: keyof typeof actionStateNames): void {
-  page.row(w.actions, title).cell(newsWords.state).is(actionStateNames[state]);
-}
-
-/** The page's figures against the test's own books. */
-function agrees(page: SeenPage, spent: Book, received: Book, precision: 'exact' | 'atLeast' = 'exact'): void {
-  const figures = page.root
-    .querySelectorAll('.key-figures strong')
-    .map((one) => one.text.replaceAll(/\s/g, ' '));
-  const expected = [
-    valueText({ precision, amount: sum(spent), unit: 'cents' }, 'fr'),
-    valueText({ precision: 'exact', amount: sum(received), unit: 'cents' }, 'fr'),
-  ];
-  assert.deepEqual(
-    figures.slice(1, 3),
-    expected.map((text) => text.replaceAll(/\s/g, ' ')),
-  );
-}
-
-const spent2027 = { [lab]: 110, [totem]: 140, [accelerator]: 150, [staff]: 290 };
-const paid2027 = {
-  'La Métropole': 300,
-  'Entreprises partenaires': 170,
-  'La Région': 200,
-  'L’État': 0,
-  Cotisations: 60,
-};
-const spent2028 = { [lab]: 175, [totem]: 190, [accelerator]: 340, [client]: 20, [abroad]: 200, [staff]: 305 };
-const paid2028 = { 'La Métropole': 300, 'Entreprises partenaires': 350, 'La Région': 250, Cotisations: 135 };
-const spent2029 = { [lab]: 180, [accelerator]: 410, [abroad]: 215, [staff]: 300 };
-const paid2029 = { 'La Métropole': 300, 'Entreprises partenaires': 250, 'La Région': 250, Cotisations: 90 };
-
-async function firstYear(lead: Visitor): Promise<void> {
-  hasState(await lead.get(home), lab, 'silent');
-  const page = await takeStock(lead, {
-    ...typed('spent', spent2027),
-    ...typed('received', paid2027),
-    ...about(lab, { state: 'underWay', text: 'Deuxième promotion en mars.' }),
-    ...about(totem, { state: 'underWay', end: '10/2028', text: 'Travaux décalés.' }),
-    ...about(`${lab}/créations par an`, { result: '7' }),
-    ...about('null/start-up', { result: '94' }),
-  });
-  agrees(page.shows('82 → 94'), spent2027, paid2027, 'atLeast');
-  page.row(w.actions, lab).shows('7 sur 12', 'Deuxième promotion en mars.');
-  hasState(page, lab, 'underWay');
-  hasState(page, totem, 'late');
-  hasState(page, client, 'silent');
-  hasState(page, abroad, 'upcoming');
-  page.row(w.funders, 'L’État').shows(w.awaited);
-  page.row(w.funders, 'La Région').shows(w.paid);
-}
-
-async function changePlan(lead: Visitor): Promise<void> {
-  const funder = await lead.follow(await lead.get(home), 'L’État');
-  const refused = await lead.send(funder.form(recordWords.remove));
-  assert.deepEqual(Object.keys(refused.refusals()), ['why']);
-  await lead.send(refused.form(recordWords.remove), { why: 'Crédits annulés.' });
-  const building = await lead.follow(await lead.get(home), totem);
-  const plan = await lead.send(building.form(planWords.save), { end: '10/2028', reason: 'Amiante.' });
-  const added = await lead.follow(plan, planWords.addAction);
-  const school = {
-    title: 'École du code',
-    start: '01/2029',
-    end: '12/2029',
-    2029: '50000',
-    reason: 'Demande.',
-  };
-  await lead.send(added.form(planWords.save), school);
-}
-
-async function secondYear(lead: Visitor): Promise<void> {
-  hasState(await lead.get(home), totem, 'late');
-  const refused = await takeStock(lead, {
-    ...typed('spent', spent2028),
-    ...typed('received', paid2028),
-    ...about(totem, { state: 'done' }),
-    ...about(client, { state: 'dropped' }),
-  });
-  assert.deepEqual(Object.values(refused.refusals(newsRefusals)), ['DROPPED_WITHOUT_REASON']);
-  const unsaid = await lead.send(refused.form(w.save), about(client, { text: 'Aucun acheteur.' }));
-  unsaid.row(w.funders, 'L’État').cell(w.received).is('non connu');
-  const page = await takeStock(lead, typed('received', { 'L’État': 0 }));
-  agrees(page, spent2028, paid2028);
-  hasState(page, client, 'dropped');
-  hasState(page, totem, 'done');
-  page.row(w.actions, totem).cell(w.dates).shows('déposé');
-  page.row(w.actions, 'École du code').shows(w.added);
-  page.row(w.funders, 'L’État').shows(w.withdrew, 'déposé : 200 k€');
-  page.row(w.funders, 'Entreprises partenaires').shows(w.partlyPaid);
-}
-
-async function correct(lead: Visitor, text: string, answers: Answers): Promise<SeenPage> {
-  const history = await lead.follow(await lead.get(home), w.history);
-  const line = history.root.querySelectorAll('.card-rows li').find((one) => one.text.includes(text));
-  const form = await lead.get(line?.querySelector('a')?.getAttribute('href') ?? '');
-  return lead.send(form.form(w.save), answers);
-}
-
 onPeople('three years of a plan agree with separate books, and the filed version stays', async (world) => {
   const life = await labelWithPlan(world);
-  const deposit = await storedRow(world, 'label.deposit');
   const on = async (day: string): Promise<Visitor> => {
     await life.on(day);
     return life.as('lead');
   };
-  await firstYear(await on('2028-01-10'));
-  await changePlan(await on('2028-05-02'));
-  await secondYear(await on('2028-12-20'));
-  const lead = await on('2030-01-15');
-  const third = await takeStock(lead, { ...typed('spent', spent2029), ...typed('received', paid2029) });
-  agrees(third, spent2029, paid2029, 'atLeast');
-  await correct(lead, 'Deuxième promotion', typed('spent', { [lab]: 115 }));
-  (await correct(lead, 'Amiante', { content: 'Désamiantage.' })).shows('Désamiantage.', 'Crédits annulés.');
-  await takeStock(lead, typed('spent', { [client]: 45 }), `${home}?annee=2027`);
-  const corrected = { ...spent2027, [lab]: 115, [client]: 45 };
-  agrees(await lead.get(`${home}?annee=2027`), corrected, paid2027);
-  await correct(lead, 'Aucun acheteur', { isWithdrawn: true });
-  hasState(await lead.get(home), client, 'late');
-  await correct(lead, 'Aucun acheteur', { isWithdrawn: false });
+  const prefix = '/territoires/essai';
+  await playThreeYears(life, { world, slug: 'essai', id: labelId, prefix, on, share: async () => {} });
 
+  const lead = await life.as('lead');
   const progress = await readPlanProgress(world.ctx, labelId, life.today);
-  const { filed, planned, spent, due, received } = progressSums(progress, null);
+  const { filed, planned, due } = progressSums(progress, null);
   assert.deepEqual(
-    [filed, planned, due, spent, received].map(({ amount }) => amount),
-    [
-      sum({ filed: 3300 }),
-      sum({ filed: 3300, [client]: 20 - 240, school: 50 }),
-      sum({ filed: 3180, state: -400 }),
-      sum(corrected) + sum(spent2028) + sum(spent2029),
-      sum(paid2027) + sum(paid2028) + sum(paid2029),
-    ],
+    [filed, planned, due].map(({ amount }) => Number(amount) / 100_000),
+    [3300, 3300 - 240 + 20 + 50, 3180 - 400],
   );
+  const partners = (await lead.follow(await lead.get(home), w.funders)).row(
+    w.receivedByYear,
+    'Entreprises partenaires',
+  );
+  partners.shows(w.overdue.fr('30 k€')).cell('2028').shows('350 k€', '380 k€');
+  (await lead.get(`${home}?vue=financeurs`))
+    .row(w.receivedByYear, 'Prêter la Halle')
+    .cell(w.planned)
+    .is('540 k€');
   const paid = (await readPlan(world.ctx, labelId)).funding.filter(({ state }) => state === 'paid');
   assert.deepEqual(
     paid.map(({ funder }) => funder),
     ['La Métropole', 'La Région', 'Cotisations'],
   );
-  assert.deepEqual(await storedRow(world, 'label.deposit'), deposit);
   const version = await lead.follow(await lead.get(home), w.filedVersion);
   version.shows('L’État', client).lacks('École du code');
   (await lead.follow(await lead.get(home), w.application)).lacks(w.takeStock);
@@ -206,7 +84,7 @@ onPeople('only accepted news count, and a delivery gives a line its whole amount
     cents: 500,
   });
   const page = await (await life.as('lead')).get(home);
-  agrees(page, spent2027, paid2027, 'atLeast');
+  pageAgrees(page, { spent: spent2027, received: paid2027, isPartial: true });
   hasState(page, client, 'silent');
   await sqlOn(
     world,
@@ -220,6 +98,33 @@ onPeople('only accepted news count, and a delivery gives a line its whole amount
     region?.years.map(({ actualCents }) => actualCents),
     [20_000_000, 25_000_000, 25_000_000],
   );
+});
+
+onPeople('a commitment is kept on every public page while its whole amount is received', async (world) => {
+  const life = await labelWithPlan(world);
+  await life.take(moves.publishCommitments);
+  await life.on('2028-01-05');
+  const lead = await life.as('lead');
+  const id = planId('La Région');
+  const keptOn = async (): Promise<boolean[]> => {
+    const read = async (path: string, part: string): Promise<string> =>
+      (await world.visitor().get(path)).root.querySelector(part)?.outerHTML ?? assert.fail(path);
+    const [results] = [...(await publicCommitments(world.ctx, life.today)).values()];
+    return [
+      (await readPlan(world.ctx, labelId)).funding.find((one) => one.id === id)?.state === 'paid',
+      results.find((one) => one.id === id)?.standing === 'kept',
+      /Versé en entier/.test(await read('/candidatures/essai/suivi', `#engagement-${id}`)),
+      /data-state="kept"/.test(await read(`/engagements/${id}`, '.commitment')),
+    ];
+  };
+  for (const [euros, isKept] of [
+    ['699999', false],
+    ['700000', true],
+    ['70000', false],
+  ] as const) {
+    await takeStock(lead, { [`received-${id}`]: euros });
+    assert.deepEqual(await keptOn(), Array(4).fill(isKept), euros);
+  }
 });
 
 story(
@@ -249,6 +154,11 @@ story(
     const page = await lead.get(path);
     page.row(w.actions, totem).cell(w.planned).shows('250 k€', 'déposé : 200 k€');
     (await lead.follow(page, w.targets)).shows(w.counted);
+    const hasSteps = async (address: string): Promise<boolean> =>
+      (await lead.get(address)).withStatus(200).root.querySelector('a[href$="/dossier/plan"]') !== null;
+    assert.equal(await hasSteps(`${path}/engagements`), true);
+    for (const address of [`${base}/suivi/bilan?annee=2027`, `${path}/plan/publication`])
+      assert.equal(await hasSteps(address), false, address);
     const form = await lead.follow(page, w.takeStock);
     assert.equal(form.root.querySelectorAll('input[name^=result-]').length, 7);
     const unexplained = await lead.send((await lead.follow(page, totem)).form(planWords.save), { 2027: '1' });
@@ -275,7 +185,7 @@ story('a line that names an award takes the fund’s payments', async (world) =>
   const form = await lead.follow(await lead.get(home), w.takeStock);
   assert.equal(form.root.querySelector(`[name=received-${planId('L’État')}]`), null);
   (await lead.send(form.form(w.save))).row(w.funders, 'L’État').shows(w.fromFund);
-  (await takeStock(lead, about('L’État', { award: '' }))).row(w.funders, 'L’État').lacks(w.fromFund);
+  (await takeStock(lead, { [`award-${planId('L’État')}`]: '' })).row(w.funders, 'L’État').lacks(w.fromFund);
 });
 
 onPeople('a restore does not publish again the progress that was withdrawn since', async (world) => {

@@ -1,6 +1,7 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, hidden, those } from '#kit/http/route-line.ts';
 import { labelPermissions, supportPermissions } from '../../core/permissions.ts';
+import { withoutSteps } from './frame.page.ts';
 import { leadLinkPath } from './leads/link-kind.rules.ts';
 import { postAnswer, postRequest, showAnswer, showRequest } from './leads/page.tsx';
 import { publicationScreens } from './outcome/page.ts';
@@ -16,4 +17,4 @@ export const projectRoutes: readonly Route[] = [
   at('POST', requestPath(':slug', ':id'), team, postRequest),
   at('GET', leadLinkPath(':token'), everybody(), showAnswer),
   at('POST', leadLinkPath(':token'), everybody(), postAnswer),
-];
+].map(withoutSteps);

@@ -214,12 +214,8 @@ const correction = fieldScreens({
   refusals: newsRefusals,
 });
 
-/** They are pages of the project, without the application's tabs. */
 function screen(method: 'show' | 'post'): Screen {
-  return (visit) => {
-    const { record: _, ...site } = visit.site;
-    return (visit.url.searchParams.has('nouvelle') ? correction : takingStock)[method]({ ...visit, site });
-  };
+  return (visit) => (visit.url.searchParams.has('nouvelle') ? correction : takingStock)[method](visit);
 }
 
 export const stockScreens: ActScreens = { ...takingStock, show: screen('show'), post: screen('post') };

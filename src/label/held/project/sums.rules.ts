@@ -31,6 +31,7 @@ interface Row {
   readonly filed: PlanAmount | undefined;
   /** Undefined once it is dropped or withdrawn. */
   readonly planned: PlanAmount | undefined;
+  readonly firstYear: number | null;
   readonly undatedCents: number | null;
 }
 
@@ -75,7 +76,7 @@ function totals(
   const forecast = (side: 'filed' | 'planned'): Value =>
     total(rows, year, (row) => ({
       years: counted(row).map((one) => one[`${side}Cents`]),
-      rest: restOf(row[side]),
+      rest: year !== null && year < (row.firstYear ?? year) ? 0 : restOf(row[side]),
     }));
   const unknown = centsValue(0, false);
   if (rows.length === 0) return [unknown, unknown, unknown];
@@ -83,7 +84,7 @@ function totals(
 }
 
 /** A line may have been filed in cash and be in kind today, or the reverse. */
-function cashRow({ years, filed, line, isWithdrawn, undatedCents }: FunderProgress): Row {
+function cashRow({ years, firstYear, filed, line, isWithdrawn, undatedCents }: FunderProgress): Row {
   const isCash = line.kind === 'cash';
   const wasInKind = filed?.kind === 'in_kind';
   return {
@@ -92,6 +93,7 @@ function cashRow({ years, filed, line, isWithdrawn, undatedCents }: FunderProgre
       ...(wasInKind && { filedCents: 0 }),
       ...(!isCash && { plannedCents: 0, actualCents: 0 }),
     })),
+    firstYear,
     filed: wasInKind ? undefined : filed?.amount,
     planned: isWithdrawn || !isCash ? undefined : line.amount,
     undatedCents: isCash ? undatedCents : 0,
@@ -100,8 +102,9 @@ function cashRow({ years, filed, line, isWithdrawn, undatedCents }: FunderProgre
 
 /** Of one year, or of the whole plan if `year` is null. Give it some of the actions or funders for their own sums. */
 export function progressSums(progress: PlanProgress, year: number | null): ProgressSums {
-  const costs = progress.actions.map(({ years, filed, action, state }) => ({
+  const costs = progress.actions.map(({ years, firstYear, filed, action, state }) => ({
     years,
+    firstYear,
     filed: filed?.cost,
     planned: state === 'dropped' ? undefined : action.cost,
     undatedCents: 0,

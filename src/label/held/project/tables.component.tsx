@@ -3,14 +3,12 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { exactValue, type Value, valueText } from '#kit/blocks/value.ts';
-import { formatPartialDate, formatShortDate } from '#kit/dates/partial-date.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { RowBar } from '#kit/ui/record/parts-bar.tsx';
-import { shownDates } from '../../candidature/plan/blocks.rules.ts';
 import { planPath } from '../../candidature/plan/paths.rules.ts';
 import { fundingStateNames } from '../../candidature/plan/state-names.rules.ts';
-import { Period } from '../../candidature/plan/tables.component.tsx';
 import type {
   ActionProgress,
   FunderProgress,
@@ -18,11 +16,12 @@ import type {
   PlanProgress,
   TargetProgress,
 } from '../../model/progress.rules.ts';
+import { Dates } from './dates.component.tsx';
 import { leadWords } from './leads/messages.ts';
 import { actionStateNames, newsWords, projectWords } from './messages.ts';
 import { requestPath } from './paths.rules.ts';
-import { linePurpose, yearOf } from './progress.rules.ts';
-import { type ProgressSums, progressSums } from './sums.rules.ts';
+import { arrearsOf, linePurpose } from './progress.rules.ts';
+import { type ProgressSums, progressSums, reviewedYear } from './sums.rules.ts';
 
 export interface ProjectView {
   readonly visit: Visit;
@@ -114,29 +113,6 @@ export function Result({ lang, progress }: { lang: Lang; progress: TargetProgres
   );
 }
 
-function Dates({ view: { visit, progress }, row }: { view: ProjectView; row: ActionProgress }): VNode {
-  const { action, filed, expectedEnd } = row;
-  const { lang } = visit;
-  const period = (one: ActionProgress['action']): string => {
-    const dates = Object.values(shownDates(one));
-    if (!dates.some(Boolean)) return formatPartialDate(null, lang);
-    return [...new Set(dates)].map((date) => (date ? formatShortDate(date, lang) : '…')).join(' – ');
-  };
-  return (
-    <>
-      <Period
-        plan={{ ...progress.current, years: progress.years }}
-        action={{ ...action, ...shownDates(action) }}
-      />
-      <small class="nowrap">{period(action)}</small>{' '}
-      <Filed lang={lang} filed={filed && period(filed)} now={period(action)} />
-      {expectedEnd && expectedEnd !== action.end && (
-        <small>{`${newsWords.expectedEnd[lang]} ${formatShortDate(expectedEnd, lang)}`}</small>
-      )}
-    </>
-  );
-}
-
 function LeadLink({ view, action }: { view: ProjectView; action: ActionProgress['action'] }): VNode | null {
   const { visit, slug, requests } = view;
   const status = requests.find(({ subjectId }) => subjectId === action.id)?.status;
@@ -150,6 +126,15 @@ function LeadLink({ view, action }: { view: ProjectView; action: ActionProgress[
   );
 }
 
+/** An added row stays in the year that the page opens on, where the team looks for it. */
+function isInYear(
+  { progress, year }: ProjectView,
+  { firstYear, years }: ActionProgress | FunderProgress,
+): boolean {
+  if (year === null || year >= Math.min(firstYear ?? year, reviewedYear(progress))) return true;
+  return years.some((one) => one.year === year && (one.plannedCents || one.actualCents));
+}
+
 export function ActionsTable({ view }: { readonly view: ProjectView }): VNode {
   const { visit, progress, year } = view;
   const { lang } = visit;
@@ -160,7 +145,7 @@ export function ActionsTable({ view }: { readonly view: ProjectView }): VNode {
     <DataTable
       caption={w.actions}
       hideCaption
-      rows={progress.actions}
+      rows={progress.actions.filter((row) => isInYear(view, row))}
       columns={[
         {
           head: w.action,
@@ -182,7 +167,7 @@ export function ActionsTable({ view }: { readonly view: ProjectView }): VNode {
               </span>
             ),
         },
-        { head: w.dates, cell: (row) => <Dates view={view} row={row} /> },
+        { head: w.dates, cell: (row) => <Dates lang={lang} progress={progress} row={row} /> },
         { head: w.spent, num: true, cell: (row) => actualText(sums(row).spent, sums(row).planned, lang) },
         {
           head: w.planned,
@@ -215,37 +200,65 @@ function Payment({ view, row, sums }: { view: ProjectView; row: FunderProgress; 
   const { lang } = view.visit;
   const w = inLang(projectWords, lang);
   const { due, received } = sums;
+  const overdue = arrearsOf(row, view.progress.day)?.cents;
   const badge = (tone: string, text: string): VNode => (
-    <span class="badge" data-tone={tone}>
-      {text}
-    </span>
+    <>
+      <span class="badge" data-tone={tone}>
+        {text}
+      </span>{' '}
+      {overdue && <small>{w.overdue(valueText(exactValue(overdue, 'cents'), lang))}</small>}
+    </>
   );
   if (row.isWithdrawn) return badge('blank', w.withdrew);
   const isCovered = due.precision === 'exact' && due.amount > 0 && (received.amount ?? 0) >= due.amount;
   if (row.line.state === 'paid' || isCovered) return badge('success', w.paid);
-  const isOver = view.year !== null && view.year < yearOf(view.progress.day);
-  if (received.amount) return badge(isOver ? 'error' : 'info', w.partlyPaid);
-  if (received.amount === 0 && due.amount) return badge(isOver ? 'error' : 'todo', w.awaited);
+  if (received.amount) return badge(overdue ? 'error' : 'info', w.partlyPaid);
+  if (received.amount === 0 && due.amount) return badge(overdue ? 'error' : 'todo', w.awaited);
   return badge(
     'todo',
     fundingStateNames[row.line.state][lang].replace(/^./, (first) => first.toUpperCase()),
   );
 }
 
+function YearPayment({ view, year, sums }: { view: ProjectView; year: number; sums: ProgressSums }): VNode {
+  const { lang } = view.visit;
+  const isToCome = String(year) > view.progress.day && !sums.received.amount;
+  return (
+    <span>
+      {isToCome ? '–' : actualText(sums.received, sums.due, lang)}{' '}
+      <small>{newsWords.planned[lang](valueText(sums.due, lang))}</small>
+    </span>
+  );
+}
+
 /** A contribution in kind has its own row, and is in no total. */
-export function FundersTable({ view }: { readonly view: ProjectView }): VNode {
+export function FundersTable({
+  view,
+  byYear = false,
+}: {
+  readonly view: ProjectView;
+  readonly byYear?: boolean;
+}): VNode {
   const { visit, progress, year } = view;
   const { lang } = visit;
   const w = inLang(projectWords, lang);
-  const rows = progress.funders.map((row) => {
-    const alone = { ...row, line: { ...row.line, kind: 'cash' as const } };
-    return { ...row, sums: progressSums({ ...progress, actions: [], funders: [alone] }, year) };
-  });
+  const sumsOf = (row: FunderProgress, of: number | null): ProgressSums => {
+    const filed = row.filed && { ...row.filed, kind: 'cash' as const };
+    const alone = { ...row, filed, line: { ...row.line, kind: 'cash' as const } };
+    return progressSums({ ...progress, actions: [], funders: [alone] }, of);
+  };
+  const rows = progress.funders.map((row) => ({ ...row, sums: sumsOf(row, year) }));
+  const yearColumns = (byYear ? progress.years : []).map((one) => ({
+    head: String(one),
+    num: true,
+    cell: (row: FunderProgress) =>
+      row.line.kind === 'cash' && <YearPayment view={view} year={one} sums={sumsOf(row, one)} />,
+  }));
   return (
     <DataTable
-      caption={w.funders}
-      hideCaption
-      rows={rows.filter(({ line }) => year === null || line.kind === 'cash')}
+      caption={byYear ? w.receivedByYear : w.funders}
+      hideCaption={!byYear}
+      rows={rows.filter((row) => (year === null || row.line.kind === 'cash') && isInYear(view, row))}
       columns={[
         {
           head: w.funder,
@@ -263,6 +276,7 @@ export function FundersTable({ view }: { readonly view: ProjectView }): VNode {
             />
           ),
         },
+        ...yearColumns,
         {
           head: w.planned,
           num: true,

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import { unzipSync } from 'fflate';
 import { editWords } from '#reports/editing/messages.ts';
 import { addFirstYear, addNews, labelWithPlan, planId } from '../../../../test/harness/followed-plan.ts';
 import type { LabelLife } from '../../../../test/harness/label-life.ts';
 import { canReadPdf, pdfText } from '../../../../test/harness/pdf-text.ts';
 import { publishReport } from '../../../../test/harness/report-steps.ts';
 import { sampleLine, samplePlan } from '../../../../test/harness/sample-plan.ts';
+import { zippedText } from '../../../../test/harness/three-years.ts';
 import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../../test/harness/world.ts';
 import { planWords, recordWords } from '../../candidature/plan/page.messages.ts';
@@ -26,19 +26,6 @@ function rowsOf(page: SeenPage, within = 'main'): string[] {
 
 function hasRows(page: SeenPage, ...rows: string[]): void {
   for (const row of rows) assert.ok(rowsOf(page).includes(row), `${row} in\n${rowsOf(page).join('\n')}`);
-}
-
-function zippedText(file: Uint8Array, part: RegExp): string {
-  const parts = Object.entries(unzipSync(file)).filter(([name]) => part.test(name));
-  return plain(
-    parts
-      .map(([, bytes]) =>
-        Buffer.from(bytes)
-          .toString()
-          .replace(/<[^>]+>/g, ' '),
-      )
-      .join(' '),
-  );
 }
 
 /** The State, which has promised nothing, is the one funder that may not be named. */
@@ -179,7 +166,14 @@ onPeople('an added action counts from its day, and a removed target is named', a
   await lead.send(form, { title: 'École', 2029: '50000', reason: 'Demande.' });
   const target = await lead.get(`${plan}/${planId('null/champions')}`);
   await lead.send(target.form(recordWords.remove), { why: 'Trop haut.' });
-  (await lead.get(reviewPath('essai', 2027))).shows(w.onCourse.fr(2, 5)).lacks('École');
+  const other = (await lead.follow(await lead.get(plan), planWords.addAction)).form(planWords.save);
+  await lead.send(other, { title: 'Salon', start: '2029', reason: 'Sans devis.' });
+  const earlier = (await lead.get(reviewPath('essai', 2027)))
+    .shows(w.onCourse.fr(2, 5))
+    .lacks('École', 'Salon');
+  hasRows(earlier, 'Total|830 000 €|au moins 690 000 €|–|–');
+  (await lead.get('/candidatures/essai/dossier?annee=2027')).lacks('École', 'Salon');
+  hasRows(await lead.get(reviewPath('essai', 2029)), 'Salon|0 €|non connu|non connu|–|–');
   hasRows(
     await lead.get(reviewPath('essai', 2028)),
     'École (ajout)|À venir|–|–',

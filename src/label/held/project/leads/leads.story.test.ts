@@ -1,4 +1,7 @@
 import assert from 'node:assert/strict';
+import { record } from '#journal/record.ts';
+import { ok } from '#kit/base/result.ts';
+import { unsubscribeAddress } from '#people/writes.ts';
 import { eraseAddress } from '../../../../../test/harness/community-steps.ts';
 import { addFirstYear, addNews, labelWithPlan, planId } from '../../../../../test/harness/followed-plan.ts';
 import { type LabelLife, labelId } from '../../../../../test/harness/label-life.ts';
@@ -106,6 +109,26 @@ onPeople('a link closes when it is replaced, withdrawn, refused, too old or eras
   assert.equal((await storedRow(world, 'label.plan_news', { status: 'asked' }))['recipient_email'], null);
 });
 
+onPeople('an answer outlives its lead’s address, and unsubscribing stops no request', async (world) => {
+  const life = await yearLater(world);
+  const team = await life.as('lead');
+  const paul = world.visitor();
+  const unsubscribe = (): Promise<unknown> =>
+    record(world.ctx, { event: 'mail.unsubscribed', subject: 'people/test' }, async (tx) =>
+      ok(await unsubscribeAddress(tx, email, world.ctx.now())),
+    );
+  const before = await ask(life);
+  await unsubscribe();
+  assert.equal((await paul.get(before)).status, 200);
+  const link = await ask(life);
+  await paul.send((await paul.get(link)).form(w.answer), { spent: '40 000' });
+  await eraseAddress(world, email);
+  assert.equal((await paul.get(link)).status, 410);
+  await team.send((await team.get(path)).shows(w.erased).form(w.accept));
+  assert.deepEqual(await standing(life), ['underWay', 40_000_00, null]);
+  assert.doesNotMatch((await team.get(path)).root.outerHTML, /paul@/);
+});
+
 onPeople('the team alone is reminded, once for each delay or silence', async (world) => {
   const life = await yearLater(world);
   await ask(life);
@@ -115,11 +138,12 @@ onPeople('the team alone is reminded, once for each delay or silence', async (wo
     await runTask(world, 'plan-reminders');
     const mails = (await outbox(world)).slice(before);
     assert.ok(mails.every(({ to }) => to.startsWith('essai-')));
-    return mails[0]?.body.match(/^- .*(retard|nouvelles)\)$/gm) ?? [];
+    return mails[0]?.body.replace(/[\u00a0\u202f]/g, ' ').match(/^- .*(retard|nouvelles)\)$/gm) ?? [];
   };
   assert.deepEqual(await remindedOn('2028-01-06'), [
     '- Ouvrir le totem (En retard)',
     `- ${title} (Sans nouvelles)`,
+    '- L’État (100 000 € en retard)',
   ]);
   assert.deepEqual(await remindedOn('2028-01-07'), []);
   await addNews(world, { day: '2028-01-07', subjectId: planId(title), state: 'late' });

@@ -40,8 +40,8 @@ export const leadWords = {
   },
   addresses: { fr: 'Adresses des pilotes d’actions', en: 'Addresses of actions’ leads' },
   reminder: {
-    fr: (title: string) => `${title} : actions à relancer`,
-    en: (title: string) => `${title}: actions to follow up`,
+    fr: (title: string) => `${title} : actions et financeurs à relancer`,
+    en: (title: string) => `${title}: actions and funders to follow up`,
   },
   teamOnly: {
     fr: 'Ce rappel n’est envoyé qu’une fois, et à votre équipe seulement.',

@@ -1,7 +1,9 @@
 import { sql } from 'kysely';
 import { record } from '#journal/record.ts';
+import type { Lang } from '#kit/base/i18n.ts';
 import { linkIn } from '#kit/base/mail-text.ts';
 import { ok, refuse } from '#kit/base/result.ts';
+import { exactValue, valueText } from '#kit/blocks/value.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -12,18 +14,39 @@ import {
   findCandidature,
 } from '../../../candidature/candidatures/queries.ts';
 import { labelledSince } from '../../../candidature/plan/labelled.queries.ts';
-import type { ActionProgress } from '../../../model/progress.rules.ts';
-import { actionStateNames } from '../messages.ts';
+import type { ActionProgress, FunderProgress, PlanProgress } from '../../../model/progress.rules.ts';
+import { actionStateNames, projectWords } from '../messages.ts';
 import { followedPlanId, planSource } from '../outcome/queries.ts';
 import { projectPath } from '../paths.rules.ts';
+import { arrearsOf, linePurpose } from '../progress.rules.ts';
 import { readPlanProgress } from '../queries.ts';
 import { mailTeam } from './actions.ts';
 import { leadWords as w } from './messages.ts';
 
-/** The same for as long as one delay or one silence lasts. */
-function reminderKeys({ action, state, silentDays, lastNews }: ActionProgress): string[] {
+interface Reminder {
+  /** The same for as long as one delay or one silence lasts. */
+  readonly keys: readonly string[];
+  text(lang: Lang): string;
+}
+
+function actionReminder({ action, state, silentDays, lastNews }: ActionProgress): Reminder {
   const late = state === 'late' ? [`${action.id} late ${action.end}`] : [];
-  return silentDays === null ? late : [...late, `${action.id} silent ${lastNews?.day}`];
+  return {
+    keys: silentDays === null ? late : [...late, `${action.id} silent ${lastNews?.day}`],
+    text: (lang) => `${action.title} (${actionStateNames[state][lang]})`,
+  };
+}
+
+function funderReminders(progress: PlanProgress, funder: FunderProgress): Reminder[] {
+  const arrears = arrearsOf(funder, progress.day);
+  if (!arrears) return [];
+  const { line } = funder;
+  const name = [line.funder, linePurpose(progress, line)].filter(Boolean).join(', ');
+  const state = (lang: Lang): string =>
+    arrears.cents === null
+      ? actionStateNames.silent[lang]
+      : projectWords.overdue[lang](valueText(exactValue(arrears.cents, 'cents'), lang, 'full'));
+  return [{ keys: [`${line.id} owes ${arrears.year}`], text: (lang) => `${name} (${state(lang)})` }];
 }
 
 async function remindTeam(
@@ -33,16 +56,20 @@ async function remindTeam(
   publicUrl: string,
 ): Promise<void> {
   const { id, slug, title } = candidature;
-  const { actions } = await readPlanProgress(ctx, id, civilDay(ctx.now()));
-  const behind = actions.filter((one) => reminderKeys(one).some((key) => !reminded.includes(key)));
+  const progress = await readPlanProgress(ctx, id, civilDay(ctx.now()));
+  const all = [
+    ...progress.actions.map(actionReminder),
+    ...progress.funders.flatMap((one) => funderReminders(progress, one)),
+  ];
+  const behind = all.filter(({ keys }) => keys.some((key) => !reminded.includes(key)));
   if (behind.length === 0) return;
   await record(ctx, { event: 'plan_reminder.sent', subject: `label/draft/${id}` }, async (tx) => {
     const { numAffectedRows } = await sql`
-      update label.plan set reminded = ${JSON.stringify(actions.flatMap(reminderKeys))}::text::jsonb
+      update label.plan set reminded = ${JSON.stringify(all.flatMap(({ keys }) => keys))}::text::jsonb
       where candidature_id = ${id} and reminded = ${JSON.stringify(reminded)}::text::jsonb`.execute(tx);
     if (!numAffectedRows) return refuse('ALREADY_SENT');
     await mailTeam(ctx, tx, candidature, (lang) => {
-      const list = behind.map(({ action, state }) => `- ${action.title} (${actionStateNames[state][lang]})`);
+      const list = behind.map((one) => `- ${one.text(lang)}`);
       const link = linkIn(lang, publicUrl + projectPath(slug));
       return {
         subject: w.reminder[lang](title[lang]),
@@ -66,7 +93,7 @@ async function isFollowedHere(ctx: Ctx, candidature: Candidature, today: string)
   );
 }
 
-/** Tells each team, once, which of its actions have become late or silent. It writes to nobody else. */
+/** Tells each team, once, which of its actions and funders have become late or silent. It writes to nobody else. */
 export async function remindTeams(ctx: Ctx, publicUrl: string): Promise<void> {
   const { rows } = await sql<{ id: string; reminded: string[] }>`
     select candidature_id as id, reminded from label.plan where not exists (
