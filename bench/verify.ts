@@ -19,6 +19,8 @@ const perBatch = 10;
 const perCopy = 20_000;
 const author = { kind: 'system', id: 'bench', mandateId: null };
 const at = new Date('2026-01-01T00:00:00Z');
+/** As PostgreSQL prints it. In a row's text, it has quotes. */
+const addedAt = '2026-01-01 00:00:00+00';
 
 /** What `verify-once.ts` measured. */
 export interface Measured {
@@ -71,11 +73,11 @@ async function fill(place: string, from: number, to: number): Promise<void> {
   let [head] = (await connection.query('select hash from journal.head', [])).rows as [{ hash: string }];
   await connection.exec('set synchronous_commit = off');
   for (let done = from; done < to; done += perCopy) {
-    const copied = { 'register.source': '', 'journal.seal': '', 'journal.entry': '' };
+    const copied = { 'evidence.piece': '', 'journal.seal': '', 'journal.entry': '' };
     for (let first = done + 1; first <= Math.min(done + perCopy, to); first += perBatch) {
       const batch = someBatch(first, head.hash);
       head = batch;
-      copied['register.source'] += batch.records;
+      copied['evidence.piece'] += batch.records;
       copied['journal.seal'] += batch.seal;
       copied['journal.entry'] += batch.entries;
     }
@@ -89,26 +91,28 @@ async function fill(place: string, from: number, to: number): Promise<void> {
 /** One transaction's rows in COPY's format, and its last hash. */
 function someBatch(first: number, before: string): Record<'records' | 'seal' | 'entries' | 'hash', string> {
   const batch = randomUUID();
-  const sources = Array.from({ length: perBatch }, (_, rank) => {
+  const pieces = Array.from({ length: perBatch }, (_, rank) => {
     const id = `00000000-0000-4000-8000-${String(first + rank).padStart(12, '0')}`;
     return [
       id,
-      `source-${first + rank}`,
-      'Titre',
-      'Éditeur',
-      'https://example.org',
-      null,
-      '2026-01-01',
-      null,
+      'bench',
+      'annex',
+      `${first + rank}.pdf`,
+      'application/pdf',
+      '1',
+      sha256(id),
+      addedAt,
+      'bench',
     ];
   });
-  const lines = sources.map((row) => `+${sha256(`(${row.join()})`)}${row[0]}`).join('\n');
-  const seals = sha256(Buffer.from(batch.replaceAll('-', '') + sha256(`register.source\n${lines}`), 'hex'));
+  const rowText = (row: string[]): string => `(${row.join().replace(addedAt, `"${addedAt}"`)})`;
+  const lines = pieces.map((row) => `+${sha256(rowText(row))}${row[0]}`).join('\n');
+  const seals = sha256(Buffer.from(batch.replaceAll('-', '') + sha256(`evidence.piece\n${lines}`), 'hex'));
   let [hash, entries] = [before, ''];
-  for (const [rank, [id]] of sources.entries()) {
+  for (const [rank, [id]] of pieces.entries()) {
     const isLast = rank === perBatch - 1;
     const data: Record<string, string> = isLast ? { seals } : {};
-    const act = { event: 'source.added', subject: `register/source/${id}`, data };
+    const act = { event: 'piece.added', subject: `evidence/piece/${id}`, data };
     const previous = hash;
     hash = entryHash(previous, BigInt(first + rank), signedEntry(author, at, act).payload);
     const signed = [
@@ -123,8 +127,8 @@ function someBatch(first: number, before: string): Record<'records' | 'seal' | '
     entries += copyLine([String(first + rank), ...signed, previous, hash, isLast ? batch : null]);
   }
   return {
-    records: sources.map(copyLine).join(''),
-    seal: copyLine([batch, 'register.source', lines]),
+    records: pieces.map(copyLine).join(''),
+    seal: copyLine([batch, 'evidence.piece', lines]),
     entries,
     hash,
   };

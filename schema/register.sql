@@ -1810,8 +1810,10 @@ CREATE TABLE register.source (
   published text,
   consulted_on date NOT NULL,
   licence text,
+  origin text,
   PRIMARY KEY (id),
   CONSTRAINT source_slug UNIQUE (slug),
+  CHECK (origin IN ('declaration', 'request', 'inference')),
   CHECK (published ~ '^\d{4}(-\d{2}(-\d{2})?)?$'),
   CHECK (slug ~ '^[a-z0-9-]+$'),
   CHECK (url ~ '^https?://')

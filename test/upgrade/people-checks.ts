@@ -6,6 +6,7 @@ import { verifyAll } from '#journal/public.ts';
 import { migrate } from '#kit/db/migrate.ts';
 import { openServer } from '#kit/db/server-source.ts';
 import { filesFolder } from '../harness/files-folder.ts';
+import { storedRows } from '../harness/stored.ts';
 import type { World } from '../harness/world.ts';
 import { freshDatabase, type PostgresServer, postgresServer } from '../postgres/server.ts';
 import {
@@ -19,6 +20,13 @@ import {
 } from './snapshot.ts';
 import { assertAnswers } from './upgrade-checks.ts';
 import { upgraded, worldAt } from './upgraded.ts';
+
+/** Up to 0.11, these sources were known by their titles. */
+const sourceOrigins = {
+  'Déclaration de l’acteur': 'declaration',
+  'Demande d’ajout de l’entreprise': 'request',
+  'Déduction à partir des mots-clés': 'inference',
+};
 
 /** Declares the tests of a release's `-people` fixtures. They run on the server if there is one, which is quicker. */
 export async function testPeople(release: string, count: number): Promise<void> {
@@ -38,6 +46,9 @@ export async function testPeople(release: string, count: number): Promise<void> 
       t.after(() => world.source.close());
       assert.deepEqual(await lostRows(world.source, snapshot), []);
       assert.partialDeepStrictEqual(await verifyAll(world.ctx), { records: { intact: true, faults: [] } });
+      for (const [title, origin] of Object.entries(sourceOrigins))
+        for (const row of await storedRows(world, 'register.source', { title }))
+          assert.equal(row['origin'], origin);
       // A story changed the signing keys, whose file is not part of a snapshot.
       const answers = snapshot.answers.filter(({ path }) => !/(did|cles)\.json$/.test(path));
       await assertAnswers({ label, snapshot: { ...snapshot, answers }, world });

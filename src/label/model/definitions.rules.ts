@@ -69,7 +69,10 @@ const networkDefinitions = new Map([
   ['organisations', 'listed'],
 ]);
 
-/** Null for a typed figure. Earlier releases stored no code: their counts are known by the id or the source that Totem gave them. */
+/**
+ * Null for a typed figure. Earlier releases stored no code: their counts are known by the id or the source that Totem gave them.
+ * No migration can add it, since a filed version's hash is published, and an earlier release's file can still be imported.
+ */
 export function definitionOf({ definition, id, source }: DepositFigure, count: Count | null): string | null {
   if (definition) return definition;
   const [origin, measure = ''] = id.split('/');

@@ -2,7 +2,15 @@ import { type RawBuilder, sql } from 'kysely';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { prepared } from '#kit/db/connection.ts';
 import { among, textList } from '#kit/db/parameters.ts';
-import type { Actor, ActorRelation, ColumnValue, FactSource, Mark, OwnField } from '../core/actor.rules.ts';
+import {
+  type Actor,
+  type ActorRelation,
+  type ColumnValue,
+  type FactSource,
+  isDeclaration,
+  type Mark,
+  type OwnField,
+} from '../core/actor.rules.ts';
 import { byProperty } from '../core/plain-fields.rules.ts';
 import { actorIdOf, owned, type Reader } from '../core/territory.queries.ts';
 import { listedFor, namesPublicActor } from '../core/visibility.queries.ts';
@@ -133,7 +141,8 @@ export async function sourcesById({ db }: Reader, ids: readonly string[]): Promi
 
 export function readSource(source: SourceJson): FactSource {
   const { slug, title, publisher, url, published, consulted_on: consulted, licence } = source;
-  return { slug, title, publisher, url, published, consulted, licence };
+  const read = { slug, title, publisher, url, published, consulted, licence };
+  return source.origin === 'declaration' ? { ...read, [isDeclaration]: true } : read;
 }
 
 /**

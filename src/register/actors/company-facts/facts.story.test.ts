@@ -12,7 +12,9 @@ import { tableFaults } from '../../../../test/harness/table-schema.ts';
 import { territoryLead } from '../../../../test/harness/territories.ts';
 import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
 import { onPeople, story, type World } from '../../../../test/harness/world.ts';
+import { isDeclaration } from '../core/actor.rules.ts';
 import { factTypes } from '../figures/data/fact.rules.ts';
+import { readFigures } from '../figures/data/figures.queries.ts';
 import { eraseClaimContacts } from '../updates/claims.actions.ts';
 import { companiesWithConfidentialFacts } from './facts.queries.ts';
 import { overviewWords } from './messages.ts';
@@ -197,6 +199,8 @@ onPeople('a company proposes and disputes facts; the dispute shows until the tea
   const answered = await publicText(world);
   assert.match(answered, /Effectif 2025 15 Déclaration de l’acteur, Alpha/);
   assert.doesNotMatch(answered, /Contesté|1 500|4 000 000/);
+  const read = [...(await readFigures(world.ctx, 'team', 'all')).values()].flatMap(({ years }) => years);
+  assert.equal(read.find(({ type }) => type === 'headcount').shown[0].source[isDeclaration], true);
   assert.match((await company.get('/boite-locale')).text, /Pas encore signée/);
   assert.deepEqual(await sqlOn(world, 'select 1 from register.claim_contact'), []);
 });

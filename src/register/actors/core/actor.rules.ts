@@ -8,6 +8,12 @@ import type { Domain, Kind, Layer, RelationType } from './vocabulary.rules.ts';
 /** How well a fact is known: read in the source, read in the press or a third party, inferred, not established. */
 export type Mark = 'S' | 'P' | 'I' | '?';
 
+/** An organisation's own statement, a visitor's request to add a profile, or a layer drawn from tags. */
+export type SourceOrigin = 'declaration' | 'request' | 'inference';
+
+/** A symbol, so that the exports that print a whole source leave it out. */
+export const isDeclaration = Symbol('is a declaration');
+
 /** Where a fact was read. `consulted` is the day somebody read it; `licence` carries the attribution it asks for. */
 export interface FactSource {
   readonly slug: string;
@@ -17,6 +23,7 @@ export interface FactSource {
   readonly published: PartialDate | null;
   readonly consulted: string;
   readonly licence: string | null;
+  readonly [isDeclaration]?: true;
 }
 
 /** A field of the territory’s own, as filters name it and as it is called. */
@@ -138,6 +145,3 @@ export function newSlug(name: string, taken: Set<string>): string {
   taken.add(slug);
   return slug;
 }
-
-/** The source's title for what an organisation says of itself. */
-export const declarationTitle = 'Déclaration de l’acteur';

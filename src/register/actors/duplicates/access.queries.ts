@@ -2,12 +2,7 @@ import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
-import {
-  type MergeNewcomer,
-  type MergingProfile,
-  mergeNewcomers,
-  requestSourceTitle,
-} from './access.rules.ts';
+import { type MergeNewcomer, type MergingProfile, mergeNewcomers } from './access.rules.ts';
 
 /** Of merging the territory's two profiles that have these slugs. */
 export async function readMergeNewcomers(
@@ -17,7 +12,7 @@ export async function readMergeNewcomers(
   const { rows } = await sql<MergingProfile>`
     select a.slug, a.name, own.ids::text[],
       not exists (select from register.actor as p left join register.source as s on s.id = p.source_id
-        where p.id = any(own.ids) and s.title is distinct from ${requestSourceTitle}) as "isRequested",
+        where p.id = any(own.ids) and s.origin is distinct from 'request') as "isRequested",
       (select coalesce(jsonb_agg(person order by email), '[]') from (
         select email, min(name) as name, min(role) as role, bool_or(role is null) as "isRequester" from (
           select p.email, p.name, m.role from people.mandate as m join people.person as p on p.id = m.person_id
@@ -26,7 +21,7 @@ export async function readMergeNewcomers(
           union all
           select c.email, c.name, null from register.contact as c
           join register.actor as p on p.id = c.actor_id join register.source as s on s.id = p.source_id
-          where c.actor_id = any(own.ids) and c.deleted_at is null and c.email is not null and s.title = ${requestSourceTitle}
+          where c.actor_id = any(own.ids) and c.deleted_at is null and c.email is not null and s.origin = 'request'
         ) as found group by email) as person) as people
     from register.actor as a, lateral (
       select array_agg(id) as ids, min(rank) as rank from register.actor

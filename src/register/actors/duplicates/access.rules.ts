@@ -2,8 +2,6 @@
 import { sha256 } from '#kit/base/ids.ts';
 import type { CompanyRole } from '#kit/context/viewer.ts';
 
-export const requestSourceTitle = 'Demande d’ajout de l’entreprise';
-
 /** Somebody who has a role in a profile, or is a contact of one that a visitor asked for. */
 interface ProfilePerson {
   readonly name: string | null;

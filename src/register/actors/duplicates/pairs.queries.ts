@@ -26,7 +26,6 @@ import {
   recognisedBy,
   standingVerdict,
 } from '../model/pair.rules.ts';
-import { requestSourceTitle } from './access.rules.ts';
 import { linkKey } from './find-duplicates.rules.ts';
 import { indexedActors } from './indexed-actors.queries.ts';
 import { type ComparedActor, type Match, PairIndex } from './pair-index.rules.ts';
@@ -42,7 +41,7 @@ export async function duplicateActors(
     ids === 'all' ? sql`true` : sql`(r.from_id = any(${idArray(ids)}) or r.to_id = any(${idArray(ids)}))`;
   const { rows } = await sql<ComparedActor>`
     select a.id, a.slug, a.name, a.kind, a.siren, a.commune, a.commune_code as "communeCode", a.country, a.website,
-      a.source_id in (select id from register.source where title = ${requestSourceTitle}) as "isRequested",
+      a.source_id in (select id from register.source where origin = 'request') as "isRequested",
       array_prepend(a.name, coalesce(v.names, '{}')) as names, case when a.siren is null then '{}' else coalesce(v.sirens, '{}') end as sirens,
       coalesce(v.sources, 0) as sources, coalesce(l.links, 0) as links, coalesce(l.others, '{}') as "linkedTo"
     from register.actor as a

@@ -1,5 +1,5 @@
 import type { PartialDate } from '#kit/dates/partial-date.ts';
-import type { Mark } from '../core/actor.rules.ts';
+import type { Mark, SourceOrigin } from '../core/actor.rules.ts';
 import type { Kind, RelationType } from '../core/vocabulary.rules.ts';
 import type { ActorField, FieldContent, FieldValue, ValueContent } from './actor-fields.rules.ts';
 
@@ -69,4 +69,5 @@ export interface ImportSource {
   readonly readOn: string;
   readonly licence: string | null;
   readonly mark: Mark;
+  readonly origin?: SourceOrigin;
 }

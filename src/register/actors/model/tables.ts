@@ -2,7 +2,7 @@ import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Jsonb } from '#kit/db/parameters.ts';
 import type { SheetsSeen } from '#kit/tables/read-sheets.ts';
 import type { SheetKind } from '#kit/tables/upload.ts';
-import type { Mark } from '../core/actor.rules.ts';
+import type { Mark, SourceOrigin } from '../core/actor.rules.ts';
 import type { Visibility } from '../core/visibility.rules.ts';
 import type { Kind, RelationType } from '../core/vocabulary.rules.ts';
 import type { ActorColumns, ActorField, FieldContent, ValueContent } from './actor-fields.rules.ts';
@@ -33,6 +33,7 @@ export type RegisterTables = {
     published: PartialDate | null;
     consulted_on: string;
     licence: string | null;
+    origin: SourceOrigin | null;
   };
   'register.actor': ActorColumns & {
     territory_id: string;

@@ -12,7 +12,8 @@ export function sameSource(source: Omit<ImportSource, 'mark'>): RawBuilder<{ id:
   return sql`${prepared} select id from register.source
     where title = ${source.title} and publisher = ${source.publisher} and url is not distinct from ${source.url}
       and published is not distinct from ${source.published} and consulted_on = ${source.readOn}
-      and licence is not distinct from ${source.licence} limit 1`;
+      and licence is not distinct from ${source.licence}
+      and (${source.origin ?? null}::text is null or origin = ${source.origin ?? null}) limit 1`;
 }
 
 /** The source that these values name: the same one if it is stored, else a new one. Answers its id. */
@@ -38,6 +39,7 @@ export async function storeSource(
       published: source.published,
       consulted_on: source.readOn,
       licence: source.licence,
+      origin: source.origin ?? null,
     })
     .execute();
   return id;

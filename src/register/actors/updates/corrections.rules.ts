@@ -6,7 +6,6 @@ import { readSiren } from '../actors/identifier.rules.ts';
 import { nameAlerts } from '../actors/name-alerts.rules.ts';
 import { typedCityAbroad, typedCommune } from '../actors/read-place.rules.ts';
 import { addsUp, type ShownFacts } from '../actors/values.rules.ts';
-import { declarationTitle } from '../core/actor.rules.ts';
 import { holdsContact } from '../core/cells.rules.ts';
 import {
   type ActorField,
@@ -233,7 +232,8 @@ export function answerFaults(given: readonly GivenAnswer[]): AnswerFault[] {
  */
 export function declarationSource(name: string, profileUrl: string, day: string): ImportSource {
   return {
-    title: declarationTitle,
+    title: 'Déclaration de l’acteur',
+    origin: 'declaration',
     publisher: name,
     url: profileUrl,
     published: day,

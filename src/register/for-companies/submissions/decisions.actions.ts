@@ -8,7 +8,6 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { addMessages, type Message, retractMessages } from '#people/writes.ts';
 import { owned } from '#register/actors/core/territory.queries.ts';
-import { requestSourceTitle } from '#register/actors/duplicates/access.rules.ts';
 import { changedCells } from '#register/actors/fields/change.rules.ts';
 import { storeChange } from '#register/actors/fields/history.actions.ts';
 import { actorFields, storedActors } from '#register/actors/fields/queries.ts';
@@ -74,8 +73,9 @@ async function accept(writer: Writer, submissions: readonly Submission[]): Promi
     ...writer,
     source: {
       ...teamSource(acting.organisationName, civilDay(at)),
-      title: requestSourceTitle,
-    },
+      title: 'Demande d’ajout de l’entreprise',
+      origin: 'request',
+    } as const,
   };
   const rows = submissions
     .filter((one) => one.actor === null)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { declarationTitle } from '#register/actors/core/actor.rules.ts';
+import { isDeclaration } from '#register/actors/core/actor.rules.ts';
 import { withBuiltIn } from '#register/actors/figures/built-in.rules.ts';
 import { countDifferent } from '#register/actors/figures/data/agreement.rules.ts';
 import { combineFigures } from '#register/actors/figures/data/figures.rules.ts';
@@ -122,7 +122,7 @@ test('headcounts disagree only if no number fits both', () => {
 test('a company’s accepted correction is no disagreement, until a later source differs', () => {
   const [listed] = company({ 2025: 23 }).figures;
   const [told] = company({ 2025: 30 }).figures;
-  const source = { ...told.source, title: declarationTitle };
+  const source = { ...told.source, [isDeclaration]: true };
   const own = { ...told, id: 'own', mark: 'S', readOn: '2026-06-01', source };
   for (const [readOn, contested, because] of [
     ['2026-01-01', 0, 'declared'],

@@ -8,7 +8,6 @@ import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { showValues, storeValues, withdrawValues } from '#register/actors/actors/values.actions.ts';
 import { holdValues } from '#register/actors/actors/values.queries.ts';
-import { inferredLayerTitle } from '#register/actors/core/inferred-layer.queries.ts';
 import { taxonomyPermissions } from '#register/actors/core/permissions.ts';
 import type { Layer } from '#register/actors/core/vocabulary.rules.ts';
 import { storeSource } from '#register/actors/sources/actions.ts';
@@ -50,7 +49,11 @@ function change(
 async function enterLayers({ tx, author }: Writer, added: readonly [string, Layer][]): Promise<void> {
   if (added.length === 0) return;
   const { acting, at } = author;
-  const source = { ...teamSource(acting.organisationName, civilDay(at)), title: inferredLayerTitle };
+  const source = {
+    ...teamSource(acting.organisationName, civilDay(at)),
+    title: 'Déduction à partir des mots-clés',
+    origin: 'inference',
+  } as const;
   const sourceId = await storeSource(tx, source, at);
   await storeValues(
     tx,

@@ -1,4 +1,4 @@
-import { declarationTitle } from '../../core/actor.rules.ts';
+import { isDeclaration } from '../../core/actor.rules.ts';
 import type { ActorFigure } from '../../model/figure.rules.ts';
 import { type FigureContent, sameFigure } from '../../model/figure.rules.ts';
 import { type Bracket, bracketIn } from './bracket.rules.ts';
@@ -19,7 +19,7 @@ export function figuresAgree(a: FigureContent, b: FigureContent, type: TotalledT
 
 /** The organisation's own accepted figure corrects what was read until then. A source that is read later may still disagree. */
 export function corrects(shown: ActorFigure, other: ActorFigure): boolean {
-  return shown.source.title === declarationTitle && other.readOn <= shown.readOn;
+  return shown.source[isDeclaration] === true && other.readOn <= shown.readOn;
 }
 
 /** How many different values the figures give, the shown one coming first. */
