@@ -40,7 +40,7 @@ export function nameOf(rank: number): string {
   return `Z${letters.join('')}`;
 }
 
-function sirenOf(rank: number): string {
+export function sirenOf(rank: number): string {
   return [...'0123456789'].map((key) => `${99_000_000 + rank}${key}`).find(hasLuhnKey) ?? '';
 }
 

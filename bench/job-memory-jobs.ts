@@ -4,7 +4,6 @@ import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
 import { unzipSync } from 'fflate';
 import { parquetMetadata } from 'hyparquet';
-import { rehearsalIbans, rehearsalSirets } from '#funding/example/example.ts';
 import { pastWords } from '#funding/past/messages.ts';
 import { choiceWords, previewWords, storedImportWords, uploadWords } from '#kit/imports/messages.ts';
 import { settingsWords } from '#register/actors/core/settings.messages.ts';
@@ -12,7 +11,6 @@ import { downloadWords } from '#register/directory/download/messages.ts';
 import { factImportWords } from '#register/imports/facts.messages.ts';
 import { importStepsWords } from '#register/imports/steps.messages.ts';
 import { versionWords } from '#register/observatory/open-data/messages.ts';
-import { fills } from '../test/harness/funding-steps.ts';
 import { checkColumns, confirmImport, sendOwnFile } from '../test/harness/import-steps.ts';
 import type { Answers } from '../test/harness/seen-form.ts';
 import type { SeenPage, Visitor } from '../test/harness/visitor.ts';
@@ -21,7 +19,8 @@ import { companiesFile } from './import-file.ts';
 import { backupJob } from './job-memory-backup.ts';
 import { awardsFile, type BoundariesFile, boundariesFile, factsFile } from './job-memory-files.ts';
 import { imageJob, pageJobs, reportJob, selectionJob, visitorJobs } from './job-memory-pages.ts';
-import { peopleJobs } from './job-memory-people.ts';
+import { listJobs, peopleFiles } from './job-memory-people.ts';
+import { openEnvelope, programmeFiles } from './job-memory-programme.ts';
 import type { MeasuredJob } from './job-memory-site.ts';
 
 /** From docs/FORMATS.md. */
@@ -52,7 +51,7 @@ export function chosenJobs(share: number, names?: readonly string[]): MeasuredJo
     ...undoJobs(pages, companies, facts),
     boundariesJob(share),
     ...awardJobs(pages, share),
-    ...peopleJobs(share),
+    ...listJobs([...peopleFiles, ...programmeFiles], share),
   ];
   if (!names) return all;
   const isNamed = (job: MeasuredJob, name: string): boolean => `${job.name}-`.startsWith(`${name}-`);
@@ -285,24 +284,6 @@ function boundariesJob(share: number): MeasuredJob {
         assert.equal(done.path, `/territoire/contours?communes=${file.communes}&ignorees=0`, done.text);
     },
   };
-}
-
-async function openEnvelope(lead: Visitor): Promise<void> {
-  const path = '/financements/enveloppes/nouvelle';
-  const managers = (await lead.get(path)).root.querySelectorAll('[name=manager] option');
-  const opened = await fills(lead, path, {
-    nameFr: 'Fonds',
-    axis: 'other',
-    amount: '400000000',
-    credits: '400000000',
-    day: '2020-01-01',
-    act: 'A',
-    funder: 'Bench',
-    siret: rehearsalSirets[0],
-    iban: rehearsalIbans[0],
-    manager: managers.at(-1)?.getAttribute('value') ?? '',
-  });
-  assert.equal(opened.status, 200, opened.text);
 }
 
 function awardJobs(pages: Pages, share: number): MeasuredJob[] {

@@ -1,8 +1,8 @@
-// The imports whose file names people, each with a second preview and its undo.
+// The imports of lists, each with a second preview and its undo.
 import assert from 'node:assert/strict';
 import { registrationWords } from '#events/registrations/messages.ts';
 import { toCsv } from '#kit/formats/csv.ts';
-import { previewWords } from '#kit/imports/messages.ts';
+import { choiceWords, previewWords } from '#kit/imports/messages.ts';
 import { refusalsImportPath } from '#register/community/contacts/paths.rules.ts';
 import { memberWords } from '#register/community/memberships/messages.ts';
 import { membersPath } from '#register/community/memberships/rules.ts';
@@ -13,25 +13,30 @@ import { applyPreview, uploadPeople } from '../test/harness/subscriber-steps.ts'
 import type { SeenPage, Visitor } from '../test/harness/visitor.ts';
 import type { Wording } from '../test/harness/wording.ts';
 import { nameOf } from './import-file.ts';
-import type { MeasuredJob } from './job-memory-site.ts';
+import type { Browsers, MeasuredJob } from './job-memory-site.ts';
 
-interface PeopleFile {
+export interface ListPlace {
+  readonly path: string;
+  readonly sender?: Visitor;
+}
+
+export interface ListFile {
   readonly name: string;
   /** From docs/FORMATS.md. */
   readonly rowsMax: number;
-  path(lead: Visitor): Promise<string> | string;
+  /** Prepares what the list belongs to. Answers its page, and who sends it if the lead may not. */
+  open(browsers: Browsers): Promise<ListPlace> | ListPlace;
   readonly heads: readonly string[];
   readonly answers: Record<string, string>;
-  /** Refusals have none. */
   readonly undo: Wording | null;
-  row(name: string): string[];
+  row(name: string, rank: number): string[];
 }
 
-const files: readonly PeopleFile[] = [
+export const peopleFiles: readonly ListFile[] = [
   {
     name: 'people',
     rowsMax: 20_000,
-    path: () => personPaths.import,
+    open: () => ({ path: personPaths.import }),
     heads: ['Email', 'Nom', 'Statut'],
     answers: { agreed: 'site' },
     undo: peopleImportWords.confirmUndo,
@@ -40,7 +45,7 @@ const files: readonly PeopleFile[] = [
   {
     name: 'members',
     rowsMax: 20_000,
-    path: () => `${membersPath}/import`,
+    open: () => ({ path: `${membersPath}/import` }),
     heads: ['Organisation', 'Email', 'Cotisation', 'Payé'],
     answers: {},
     undo: memberWords.undo,
@@ -49,9 +54,9 @@ const files: readonly PeopleFile[] = [
   {
     name: 'attendees',
     rowsMax: 5000,
-    path: async (lead) => {
+    open: async ({ lead }) => {
       const id = await publishEvent(lead, { day: `10/12/${new Date().getFullYear() + 1}` });
-      return `/territoire/evenements/${id}/import`;
+      return { path: `/territoire/evenements/${id}/import` };
     },
     heads: ['Nom', 'Email'],
     answers: {},
@@ -61,7 +66,7 @@ const files: readonly PeopleFile[] = [
   {
     name: 'refusals',
     rowsMax: 20_000,
-    path: () => refusalsImportPath,
+    open: () => ({ path: refusalsImportPath }),
     heads: ['Email', 'Statut'],
     answers: {},
     undo: null,
@@ -69,27 +74,36 @@ const files: readonly PeopleFile[] = [
   },
 ];
 
-export function peopleJobs(share: number): MeasuredJob[] {
-  return files.flatMap(({ name, rowsMax, path: pathOf, heads, answers, undo, row }): MeasuredJob[] => {
+export function listJobs(files: readonly ListFile[], share: number): MeasuredJob[] {
+  return files.flatMap(({ name, rowsMax, open, heads, answers, undo, row }): MeasuredJob[] => {
     const count = Math.ceil(rowsMax * share);
     const size = `${count.toLocaleString('en')} rows`;
     const needs = [`${name}-import`];
     const content = (): string =>
       toCsv(
         heads,
-        Array.from({ length: count }, (_, rank) => row(nameOf(rank))),
+        Array.from({ length: count }, (_, rank) => row(nameOf(rank), rank)),
       );
-    let path: string;
+    let place: ListPlace;
     let imported: SeenPage;
+    const upload = async (lead: Visitor): Promise<SeenPage> => {
+      const page = await uploadPeople(place.sender ?? lead, place.path, content(), answers);
+      // A stored file shows its columns before its preview.
+      if (!page.path.endsWith('/colonnes')) return page;
+      const form = page.form(choiceWords.check);
+      return lead.navigate(form.action || page.path, form.bodyWith({}));
+    };
     const jobs: MeasuredJob[] = [
       {
         name: `${name}-import`,
         size,
         needs: [],
+        prepare: async (browsers) => {
+          place = await open(browsers);
+        },
         run: async ({ lead }) => {
-          path = await pathOf(lead);
-          const preview = await uploadPeople(lead, path, content(), answers);
-          imported = (await applyPreview(lead, preview)) ?? assert.fail(preview.text);
+          const preview = await upload(lead);
+          imported = (await applyPreview(place.sender ?? lead, preview)) ?? assert.fail(preview.text);
           return () => void (undo ? imported.form(undo) : imported.withStatus(200));
         },
       },
@@ -98,7 +112,7 @@ export function peopleJobs(share: number): MeasuredJob[] {
         size,
         needs,
         run: async ({ lead }) => {
-          const preview = await uploadPeople(lead, path, content(), answers);
+          const preview = await upload(lead);
           return () => void preview.shows(previewWords.nothing);
         },
       },

@@ -24,8 +24,8 @@ export interface Browsers {
   readonly lead: Visitor;
   /** Has no account. */
   readonly stranger: Visitor;
-  /** The lead in a new session, for a form that needs a recent sign-in. */
-  signInAgain(): Promise<Visitor>;
+  /** The lead in a new session, for a form that needs a recent sign-in, or the person who has this address. */
+  signInAgain(email?: string): Promise<Visitor>;
 }
 
 export interface MeasuredJob {
@@ -78,15 +78,20 @@ function start(folder: string, databaseUrl: string | null, cwd: string): Promise
   });
 }
 
-async function signInPath(folder: string, databaseUrl: string | null, cwd: string): Promise<string> {
-  const args = ['bin/totem.mjs', 'sign-in-link', leadEmail, '--data', folder];
+async function signInPath(
+  email: string,
+  folder: string,
+  databaseUrl: string | null,
+  cwd: string,
+): Promise<string> {
+  const args = ['bin/totem.mjs', 'sign-in-link', email, '--data', folder];
   const env = databaseUrl ? { DATABASE_URL: databaseUrl } : {};
   const { stdout } = await promisify(execFile)(process.execPath, args, { cwd, env });
   return /\/connexion\/\S+/.exec(stdout)?.[0] ?? assert.fail(stdout);
 }
 
 export class MeasuredSite {
-  readonly #signInPath: () => Promise<string>;
+  readonly #signInPath: (email: string) => Promise<string>;
   readonly #start: () => Promise<Program>;
   readonly cookie: string;
   #program: Program | null = null;
@@ -94,14 +99,14 @@ export class MeasuredSite {
   /** `cookie` is that of the lead's session. `cwd` may name another checkout. */
   constructor(folder: string, databaseUrl: string | null, cookie: string, cwd = root) {
     this.#start = () => start(folder, databaseUrl, cwd);
-    this.#signInPath = () => signInPath(folder, databaseUrl, cwd);
+    this.#signInPath = (email) => signInPath(email, folder, databaseUrl, cwd);
     this.cookie = cookie;
   }
 
-  /** A territory with a programme. Its first process, which may build the program, is not the one measured. */
+  /** A territory with a programme and a council. Its first process, which may build the program, is not the one measured. */
   static async setUp(folder: string, databaseUrl: string | null, cwd = root): Promise<MeasuredSite> {
     const first = await start(folder, databaseUrl, cwd);
-    const answers = { 'Un programme': true, 'Nom du programme': 'Bench' };
+    const answers = { 'Un programme': true, 'Nom du programme': 'Bench', 'Un conseil': true };
     return new MeasuredSite(folder, databaseUrl, await setUp(first, answers).finally(first.stop), cwd);
   }
 
@@ -132,9 +137,9 @@ export class MeasuredSite {
     const browsers = {
       lead: timedVisitor(program, request, this.cookie),
       stranger: timedVisitor(program, request),
-      signInAgain: async (): Promise<Visitor> => {
+      signInAgain: async (email = leadEmail): Promise<Visitor> => {
         const visitor = timedVisitor(program, request);
-        await visitor.navigate(await this.#signInPath(), new URLSearchParams());
+        await visitor.navigate(await this.#signInPath(email), new URLSearchParams());
         return visitor;
       },
     };

@@ -45,12 +45,14 @@ export async function uploadPeople(
   file: string | Uint8Array,
   answers: Record<string, string> = {},
 ): Promise<SeenPage> {
-  const { action, fields } = (await team.get(path)).form(uploadWords.next);
+  const page = await team.get(path);
+  const { action, fields } = page.form(uploadWords.next);
+  const fileField = page.root.querySelector('main input[name=file][type=file]') ? 'file' : 'files';
   const body = new FormData();
   for (const [name, value] of Object.entries({ ...fields, ...answers }))
-    if (name !== 'files') body.append(name, value);
+    if (name !== fileField) body.append(name, value);
   const isZip = typeof file !== 'string' && file[0] === 0x50 && file[1] === 0x4b;
-  body.append('files', new File([file], isZip ? 'liste.zip' : 'liste.csv'));
+  body.append(fileField, new File([file], isZip ? 'liste.zip' : 'liste.csv'));
   return team.navigate(action, body);
 }
 

@@ -219,6 +219,7 @@ const derivedHeadings = [balanceExportNames.surplusCents, balanceExportNames.lin
 export const membersTarget: ImportTarget = {
   name: 'memberships',
   label: { fr: 'Des adhésions', en: 'Memberships' },
+  rowsMax: 20_000,
   required: [['name', 'organisation', 'payerName', 'siren', 'email']],
   fillers: [...personFillers, 'adhésion', 'membership'],
   fields: [
