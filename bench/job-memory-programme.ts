@@ -124,8 +124,13 @@ export const programmeFiles: readonly ListFile[] = [
     heads: ['Territoire', 'Année', 'Entreprises', 'Emplois'],
     answers: {},
     undo: null,
-    // Each row is another territory, which costs more than another year.
-    row: (name, rank) => [name, '2024', String(100 + rank), String(1000 + rank)],
+    // Ten years for each territory.
+    row: (_name, rank) => [
+      nameOf(Math.floor(rank / 10)),
+      String(2015 + (rank % 10)),
+      String(100 + rank),
+      String(1000 + rank),
+    ],
   },
   {
     name: 'labels',

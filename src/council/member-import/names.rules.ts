@@ -1,4 +1,5 @@
 // When two names may be one person's. Whoever is not found in a renewal's file loses their access, so this errs towards asking.
+import { recentResults } from '#kit/base/recent-results.ts';
 import { plainWords } from '#kit/base/text.ts';
 import { fullName, isFullerName, nameKey } from '#kit/imports/person-names.ts';
 import { errorsAllowed, letterDistance } from '#sirene/public.ts';
@@ -30,8 +31,15 @@ function isAlike(one: string, other: string): boolean {
   return one === other || (!/\d/.test(one + other) && letterDistance(one, other, allowed) <= allowed);
 }
 
+/** Each name of a list is compared with every other. */
+const recentKeys = recentResults<string>(4000);
+
+function keyOf(name: string): string {
+  return recentKeys(name, () => nameKey(name));
+}
+
 export function isSameName(one: string, other: string): boolean {
-  return nameKey(one) === nameKey(other);
+  return keyOf(one) === keyOf(other);
 }
 
 /** The same name with more or fewer words, other spaces or a typing error. */

@@ -139,8 +139,10 @@ function byAsking(entry: Identified, free: readonly KnownPerson[], { roster, dec
 /** Finds each entry's account: by address, then by name, and asks about a near match. No account is given twice. */
 export function identify(entries: readonly Entry[], search: Search): Identified[] {
   const found = entries.map((entry) => byAddress(entry, search));
-  const free = (): KnownPerson[] =>
-    search.candidates.filter((one) => !found.some((entry) => entry.known === one));
+  const free = (): KnownPerson[] => {
+    const given = new Set(found.map(({ known }) => known));
+    return search.candidates.filter((one) => !given.has(one));
+  };
   for (const [at, entry] of found.entries())
     if (entry.known === null)
       found[at] = byName(

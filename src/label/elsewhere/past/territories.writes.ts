@@ -20,17 +20,14 @@ export async function enterTerritories(
 ): Promise<EnteredTerritories> {
   const ids = new Map<string, string>();
   const events: JournalEvent[] = [];
+  const taken = new Set((await listOrganisations({ db: readOnly(tx) })).map((one) => one.slug));
   for (const name of new Set(
     items.flatMap(({ territory }) => (territory?.id === null ? territory.name : [])),
   )) {
     const id = newId(at);
-    const taken = new Set((await listOrganisations({ db: readOnly(tx) })).map((one) => one.slug));
-    await enterSecondaryTerritory(
-      tx,
-      { slug: freeSlug(organisationSlug(name) || 'territoire', taken), name },
-      at,
-      id,
-    );
+    const slug = freeSlug(organisationSlug(name) || 'territoire', taken);
+    taken.add(slug);
+    await enterSecondaryTerritory(tx, { slug, name }, at, id);
     ids.set(name, id);
     events.push(
       {
