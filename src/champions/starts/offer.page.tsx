@@ -49,7 +49,7 @@ const form = fieldForm({
   form: ({ lang }, names) => ({
     path: findingsPath,
     hidden: { act: 'champions', names },
-    button: { label: startWords.accept[lang], kind: 'secondary' },
+    button: startWords.accept[lang],
   }),
   mails: { to: cohortWords.selectedContacts },
   act: async (visit, names, sent) => {
@@ -75,6 +75,7 @@ const form = fieldForm({
 
 export const championsOffer: FindingsOffer = {
   act: 'champions',
+  isNextJob: true,
   postOn: form.postOn,
   draw: async (visit) => {
     const { lang, href } = visit;

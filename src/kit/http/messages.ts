@@ -12,6 +12,7 @@ export const frameWords = {
   workspace: { fr: 'Mon espace', en: 'My workspace' },
   settings: { fr: 'Réglages', en: 'Settings' },
   whenNeeded: { fr: 'Quand vous en aurez besoin', en: 'When you need them' },
+  otherPages: { fr: 'Autres pages', en: 'Other pages' },
   switchOn: { fr: 'Activer', en: 'Switch on' },
   workspaceNav: { fr: 'Menu de travail', en: 'Workspace menu' },
   viewSite: { fr: 'Voir le site', en: 'View site' },

@@ -15,7 +15,7 @@ import { MappingTable } from './mapping-table.tsx';
 import { choiceWords, previewWords, separatorWords } from './messages.ts';
 import { LeftOut } from './preview-rows.tsx';
 import { QuestionField, UnitFields, ValueFields } from './question-fields.tsx';
-import { shownField } from './questions.ts';
+import { type AskedQuestion, shownField } from './questions.ts';
 import { isSuggested, openFaults, openValues, type Review } from './review.ts';
 import { SuggestionSummary } from './suggestion-summary.tsx';
 import { type ColumnChoice, noHeader } from './target.ts';
@@ -42,6 +42,8 @@ export interface ChoicesFormProps {
   /** Fields above the questions, and the names of those that take a text. */
   readonly first?: (field: FieldState) => ComponentChildren;
   readonly firstFields?: readonly string[];
+  /** The suggested answers to show at first. The others are then folded, and counted. */
+  readonly isInView?: (question: AskedQuestion) => boolean;
   readonly preview?: ComponentChildren;
   /** The button that imports. Without it, the form asks for the preview. */
   readonly confirm?: { readonly label: string; readonly isEmpty: boolean; readonly note?: string } | null;
@@ -100,7 +102,7 @@ export function ChoicesForm(props: ChoicesFormProps & { readonly visit: Visit })
         <SeparatorField lang={lang} used={sheet.separator} named={seen.format?.separator} />
       )}
       {props.first?.({ state, sentences: {} })}
-      <QuestionList {...part} sent={sent} />
+      <QuestionList {...part} sent={sent} isInView={sent ? undefined : props.isInView} />
       <SuggestionSummary lang={lang} review={review} />
       {props.preview}
       <MappingTable {...part} note={props.origin ?? w.guessed} />
@@ -127,15 +129,24 @@ function lacksUnit({ power, currency }: ColumnChoice): boolean {
   return power === null || currency === null;
 }
 
+interface QuestionListProps extends PartProps {
+  readonly sent: Form | undefined;
+  readonly isInView: ChoicesFormProps['isInView'];
+}
+
 /** Open questions and unseen suggestions are in view. Answers are folded, unless they are few and nothing else is asked. */
-function QuestionList({ sent, ...part }: PartProps & { readonly sent: Form | undefined }): VNode {
+function QuestionList({ sent, isInView, ...part }: QuestionListProps): VNode {
   const { lang, review } = part;
   const w = inLang(choiceWords, lang);
   const { asked } = review.questions;
   const open = new Set(openValues(review));
   const isNew = (value: UnknownValue): boolean =>
-    open.has(value) || (sent?.values[valueField(value)] === undefined && isSuggested(review, value));
-  const questions = Map.groupBy(asked, (one) => one.answer === undefined || one.isSuggested);
+    open.has(value) ||
+    (!isInView && sent?.values[valueField(value)] === undefined && isSuggested(review, value));
+  const questions = Map.groupBy(
+    asked,
+    (one) => one.answer === undefined || (isInView?.(one) ?? one.isSuggested),
+  );
   const values = Map.groupBy(
     review.unknown.filter((one) => one.isAsked !== false),
     isNew,
@@ -167,7 +178,7 @@ function QuestionList({ sent, ...part }: PartProps & { readonly sent: Form | und
       )}
       {count(false) > 0 && (
         <details>
-          <summary>{w.answers(count(false))}</summary>
+          <summary>{(isInView ? w.otherAnswers : w.answers)(count(false))}</summary>
           <div class="stack">{fields(false)}</div>
         </details>
       )}

@@ -29,6 +29,10 @@ export const choiceWords = {
       `${counted(count, 'fr', 'question est restée', 'questions sont restées')} sans réponse.`,
     en: (count: number) => `${counted(count, 'en', 'question was', 'questions were')} not answered.`,
   },
+  otherAnswers: {
+    fr: (count: number) => `Totem a répondu aux autres questions (${count}) : voir ou changer ses réponses`,
+    en: (count: number) => `Totem has answered the other questions (${count}): see or change its answers`,
+  },
   answers: {
     fr: (count: number) => `Vos réponses (${count})`,
     en: (count: number) => `Your answers (${count})`,

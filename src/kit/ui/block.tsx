@@ -26,6 +26,8 @@ interface ViewProps extends DrawingProps<Block> {
   readonly noteNumber?: number | undefined;
   /** Several cards go in an element of the class `block-cards`. */
   readonly isCard?: boolean;
+  /** Its note is behind a summary. */
+  readonly foldsNote?: boolean;
   /** At its foot. */
   readonly children?: ComponentChildren;
 }
@@ -37,9 +39,18 @@ const words = {
 
 const toneCount = 6;
 
-export function BlockView({ level = 3, subtitle, noteNumber, isCard, children, ...props }: ViewProps): VNode {
+export function BlockView({
+  level = 3,
+  subtitle,
+  noteNumber,
+  isCard,
+  foldsNote,
+  children,
+  ...props
+}: ViewProps): VNode {
   const { block, lang } = props;
   const Heading = `h${level ?? 3}` as const;
+  const note = !noteNumber && block.note;
   return (
     <div
       class={isCard ? 'block block-card' : 'block'}
@@ -61,7 +72,14 @@ export function BlockView({ level = 3, subtitle, noteNumber, isCard, children, .
       )}
       <BlockDrawing {...props} />
       {block.caveat && <p class="block-caveat">{block.caveat}</p>}
-      {block.note && !noteNumber && <p class="block-note">{block.note}</p>}
+      {note && foldsNote ? (
+        <details class="block-note">
+          <summary>{words.source[lang]}</summary>
+          {note}
+        </details>
+      ) : (
+        note && <p class="block-note">{note}</p>
+      )}
       {children}
     </div>
   );

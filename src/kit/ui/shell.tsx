@@ -115,11 +115,11 @@ function FoldedPart({ visit: { lang }, menu }: Props): VNode {
   const w = inLang(frameWords, lang);
   const { path = '', offers = [] } = menu.settings.find((one) => one.offers) ?? {};
   return (
-    <details class="shell-more">
-      <summary>{w.whenNeeded}</summary>
+    <div class="shell-more">
       {offers.length > 0 && (
         <form method="post" action={addressIn(lang, path)}>
           <input type="hidden" name="act" value="switch-on" />
+          <p class="shell-group">{w.whenNeeded}</p>
           {offers.map(({ area, label }) => (
             <button key={area} type="submit" name="area" value={area}>
               <Icon name="plus" />
@@ -129,10 +129,13 @@ function FoldedPart({ visit: { lang }, menu }: Props): VNode {
           ))}
         </form>
       )}
-      {menu.folded.map((entry) => (
-        <MenuAnchor key={entry.path} lang={lang} link={entry} owner={entry.owner} icon={iconOf(entry)} />
-      ))}
-    </details>
+      <details>
+        <summary>{w.otherPages}</summary>
+        {menu.folded.map((entry) => (
+          <MenuAnchor key={entry.path} lang={lang} link={entry} owner={entry.owner} icon={iconOf(entry)} />
+        ))}
+      </details>
+    </div>
   );
 }
 

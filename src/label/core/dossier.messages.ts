@@ -121,6 +121,12 @@ export const dossierWords = {
     fr: 'Questions sans réponse ni explication',
     en: 'Questions without an answer or a reason',
   },
+  checkCounted: { fr: 'Chiffres à confirmer', en: 'Figures to confirm' },
+  countedMeanwhile: {
+    fr: (count: string) =>
+      `Le brouillon donne le compte de l’annuaire\u00a0: ${count}. Reprenez-le, ou saisissez le vôtre.`,
+    en: (count: string) => `The draft gives the directory’s count: ${count}. Take it, or enter your own.`,
+  },
   checkFigures: {
     fr: 'Indicateurs sans chiffre ni explication',
     en: 'Indicators without a figure or a reason',

@@ -33,7 +33,7 @@ import { inclusionContent, inclusionReasons } from '#register/actors/model/inclu
 import { perimeterCodes } from '#register/actors/places/perimeter.queries.ts';
 import { importWords } from '#register/actors/sources/messages.ts';
 import { takeImportTurn } from './batches/job.page.ts';
-import { askAboutLaureates, askAboutRanks, looksNational } from './benchmark/questions.rules.ts';
+import { askAboutLaureates, askAboutRanks, elsewhereIn, looksNational } from './benchmark/questions.rules.ts';
 import { askAidInTotals } from './changes/aid-in-totals.rules.ts';
 import { askLaterRefusals } from './changes/mail-refusals.queries.ts';
 import { isPublicFile, withOwnSlugsOnly, withPublicSources } from './changes/other-site.rules.ts';
@@ -145,9 +145,10 @@ async function reviewList(
     one,
     facts ?? (await withEarlierTags(ctx, one, await askLaterRefusals(ctx, read))),
   );
+  const perimeter = await perimeterCodes(ctx);
   if (!facts) {
     await askWhoCounts(review);
-    await askSmallRounds(review);
+    await askSmallRounds(review, await elsewhereIn(review, perimeter));
     await askDefaultKind(review);
     await askAidInTotals(review);
     askLinkTargets(review);
@@ -155,7 +156,6 @@ async function reviewList(
     askAboutLaureates(review, one.fileName, one.source.title);
   }
   await askVisibility(review, citesPublicSource(one.source));
-  const perimeter = await perimeterCodes(ctx);
   const index = perimeter.length > 0 ? await actorIndex(ctx) : null;
   return askPerimeter(review, {
     perimeter,

@@ -70,6 +70,7 @@ import {
 import { remarkText } from './remarks.component.tsx';
 import { importRefusals, importStepsWords } from './steps.messages.ts';
 import { undoSection } from './undo/section.page.tsx';
+import { anotherListForm } from './upload.page.tsx';
 import { ListPublication } from './visibility/publication.component.tsx';
 import { readPublication } from './visibility/published.queries.ts';
 import { publishesTags } from './visibility/rules.ts';
@@ -111,6 +112,7 @@ async function drawImport(visit: Visit, one: ImportNow): Promise<Response> {
         <SameFile visit={visit} before={before} />
         {await benchmarkNotice(visit, one)}
         {one.state === 'applied' && (await listResult(visit, one))}
+        {await anotherListForm(visit, one)}
         {one.state === 'applied' && (await logoOffer(visit))}
         {judged !== null && !one.holdsFacts && (await drawJudged(visit, one, judged))}
         <ImportSource visit={visit} one={one} />

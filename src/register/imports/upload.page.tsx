@@ -1,4 +1,5 @@
 import { createReadStream } from 'node:fs';
+import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -25,11 +26,13 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { givenSource, listSourceQuestions } from '#register/actors/sources/form.page.ts';
 import { importFaultWords, importWords } from '#register/actors/sources/messages.ts';
+import { hasBenchmark } from '#register/observatory/benchmark/queries.ts';
 import { looksNational } from './benchmark/questions.rules.ts';
 import { actorsTargetOf, formatOf, rowsOfFile, unpackedSheets } from './choices.actions.ts';
 import { proposeChoices } from './choices.rules.ts';
 import { FactsLayouts, FileNotes, SameFile } from './file-notes.component.tsx';
 import { importCrumbs, importsPath } from './layout.page.tsx';
+import { nationalWords } from './national/messages.ts';
 import { perimeterOffer } from './perimeter/offer.page.tsx';
 import {
   draftOfFile,
@@ -248,6 +251,12 @@ const drawUpload = async (visit: Visit): Promise<Response> =>
       </>
     ),
   });
+
+/** Under the result of a national list, since a case takes several. */
+export async function anotherListForm(visit: Visit, { id, state }: ImportNow): Promise<VNode | null> {
+  if (state !== 'applied' || !(await hasBenchmark(visit.ctx.db, id))) return null;
+  return <fileForm.Form visit={visit} thing={null} folded={nationalWords.another[visit.lang]} />;
+}
 
 export const postNewImport: Screen = fileForm.postOn(showNewImport);
 export const postSource: Screen = sourceForm.postOn(drawSource);

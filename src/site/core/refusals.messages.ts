@@ -89,6 +89,10 @@ export const siteRefusals = {
     fr: 'Cochez au moins une case : une candidature, un territoire, un programme ou un conseil.',
     en: 'Tick at least one box: an application, a territory, a programme or a council.',
   },
+  PERIMETER_NEEDED: {
+    fr: 'Indiquez le territoire qui candidate. Sans lui, Totem ne peut ni le compter ni le classer.',
+    en: 'Enter the territory that is applying. Without it, Totem can neither count it nor rank it.',
+  },
   PERIMETER_UNUSED: {
     fr: 'Pour indiquer un périmètre, cochez une candidature ou un territoire. Sinon, videz ce champ.',
     en: 'To set an area, tick an application or a territory. Otherwise, clear this field.',

@@ -10,6 +10,7 @@ import { leadOfNewTerritory, setUpWith } from '../../../test/harness/site-steps.
 import { lastEntry, storedRow } from '../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onEmpty, type World } from '../../../test/harness/world.ts';
+import { siteRefusals } from '../core/refusals.messages.ts';
 import { laterAreas } from '../core/settings.rules.ts';
 import { checklistWords, settingsWords } from './messages.ts';
 import { issueSetUpLink } from './set-up.actions.ts';
@@ -29,7 +30,9 @@ function linksOf(page: SeenPage, part: string): string[] {
 async function startApplication(world: World, lead: Visitor): Promise<string> {
   const setUp = await lead.get(present(await issueSetUpLink(world.ctx), 'the instance is empty'));
   const answers = { personName: 'Anna', email, name: 'Armor', application: true, perimeter: 'Lannion' };
-  const first = await lead.send(setUp.form(settingsWords.create), answers);
+  const refused = await lead.send(setUp.form(settingsWords.create), { ...answers, perimeter: '' });
+  assert.deepEqual(refused.refusals(siteRefusals), { perimeter: 'PERIMETER_NEEDED' });
+  const first = await lead.send(refused.form(settingsWords.create), answers);
   assert.deepEqual(entriesOf(first), shortMenu);
   assert.equal((await lead.get('/mon-espace')).path, first.path);
   const { path } = await lead.send(first.form(externalWords.create), { callName: 'Capitales' });
@@ -76,7 +79,7 @@ onEmpty('the menu switches each other activity on, for the administrator only', 
   assert.equal((await lead.post('/site/reglages', { act: 'switch-on', area: 'funding' })).status, 404);
   for (const { area, path } of laterAreas) {
     assert.equal((await lead.get(path)).status, 404, area);
-    const button = `.shell-more button[value=${area}]`;
+    const button = `.shell-more > form > button[value=${area}]`;
     assert.ok(
       (await lead.get('/reglages')).root.querySelector(button)?.text.includes(frameWords.switchOn.fr),
     );

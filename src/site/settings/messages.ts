@@ -55,6 +55,10 @@ export const settingsWords = {
   operatorName: { fr: 'Opérateur des financements', en: 'Funding operator' },
   fundManagerName: { fr: 'Gestionnaire de fonds', en: 'Fund manager' },
   perimeter: { fr: 'Périmètre du territoire', en: 'Area covered by the territory' },
+  perimeterHint: {
+    fr: 'Le plus souvent votre métropole ou votre agglomération, comme « Brest Métropole ». Totem y compte les entreprises, et le compare aux autres. Vous pouvez nommer plusieurs intercommunalités, communes ou départements, un par ligne.',
+    en: 'Usually your urban area, such as “Brest Métropole”. Totem counts its companies, and compares it with the others. You can name several groups of towns, towns or départements, one per line.',
+  },
   abroad: { fr: 'Votre communauté est hors de France', en: 'Your community is outside France' },
   timeZone: { fr: 'Fuseau horaire', en: 'Time zone' },
   timeZoneHint: {

@@ -9,13 +9,7 @@ import { frameWords } from '#kit/http/messages.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { openingCookie } from '#people/public.ts';
-import {
-  abroadRefusals,
-  abroadWords,
-  parsePerimeter,
-  perimeterHint,
-  readTerritoryAbroad,
-} from '#register/public.ts';
+import { abroadRefusals, abroadWords, parsePerimeter, readTerritoryAbroad } from '#register/public.ts';
 import { markupFault } from '../core/fields.component.ts';
 import { logoLimits } from '../core/identity.rules.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
@@ -44,9 +38,9 @@ const areaField: FormField<Pick<SetUp, 'perimeter' | 'abroad'>> = ask
     application: ask.hidden(),
     territory: ask.hidden(),
     perimeter: ask
-      .long(settingsWords.perimeter, { hint: perimeterHint, max: 20_000 })
+      .long(settingsWords.perimeter, { hint: settingsWords.perimeterHint, max: 20_000, lines: 2 })
       .check(markupFault)
-      .or(''),
+      .ifBlank(''),
     ...ask.section(
       settingsWords.abroad,
       {
@@ -59,6 +53,8 @@ const areaField: FormField<Pick<SetUp, 'perimeter' | 'abroad'>> = ask
   .resolve<Pick<SetUp, 'perimeter' | 'abroad'>>(({ application, territory, perimeter, city, country }) => {
     if (perimeter + city + country !== '' && application + territory === '')
       return refuse({ field: 'perimeter', code: 'PERIMETER_UNUSED' });
+    if (perimeter + city + country === '' && application !== '')
+      return refuse({ field: 'perimeter', code: 'PERIMETER_NEEDED' });
     const abroad = readTerritoryAbroad({ city, country });
     if (!abroad.ok) return abroad;
     const places = parsePerimeter(perimeter);

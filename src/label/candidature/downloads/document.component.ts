@@ -23,7 +23,7 @@ import { colleges, holders } from '../../model/governance.rules.ts';
 import { isSecured } from '../../model/plan.rules.ts';
 import { votesText } from '../commitments/resolution.component.tsx';
 import { resolutionWords } from '../commitments/resolution.messages.ts';
-import { proposedCount } from '../dossier/figures/counts.rules.ts';
+import { countInBrief } from '../dossier/figures/counts.rules.ts';
 import { evidenceSlug } from '../dossier/figures/queries.ts';
 import { ruleBlocks } from '../dossier/governance/label-request.component.tsx';
 import { governanceWords } from '../dossier/governance/messages.ts';
@@ -167,12 +167,11 @@ function answerBlocks(
 }
 
 function missingFigures({ call, content }: PrintedDossier, { key }: CallCriterion, lang: Lang): PdfBlock[] {
-  const counts = content.overview?.flatMap((block) => block[lang].items) ?? [];
   const missing = call.content.indicators.flatMap((indicator) => {
     const filled = content.figures.find((one) => one.indicator === indicator.key)?.figure;
     if (indicator.criterion !== key || (filled && 'given' in filled)) return [];
-    const count = counts.find((item) => item.counts === proposedCount(evidenceSlug(indicator)));
-    const counted = count ? downloadWords.countedInBrief[lang](count.text) : null;
+    const count = countInBrief(content.overview ?? [], evidenceSlug(indicator), lang);
+    const counted = count ? downloadWords.countedInBrief[lang](count) : null;
     return [{ name: indicator.name[lang], reason: reasonOf(filled, lang) ?? counted }];
   });
   const unexplained = missing.filter((one) => one.reason === null).map((one) => one.name);

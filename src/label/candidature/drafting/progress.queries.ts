@@ -19,6 +19,7 @@ import { readPlan } from '../plan/queries.ts';
 import { selectionsPath } from './steps.rules.ts';
 
 export interface DraftProgress {
+  /** Of the questions, as on their page; of everything if the call has none. */
   readonly writing: Progress;
   readonly missing: readonly Missing[];
   /** How many answers are not marked as ready. */
@@ -46,8 +47,9 @@ export const draftProgress: (ctx: Ctx, draft: Candidature) => Promise<DraftProgr
   load: async (ctx: Ctx, draft: Candidature): Promise<DraftProgress> => {
     const saved = await readDraft(ctx, draft.id);
     const tasks = tasksOf(draft.call.content, saved).flatMap((group) => group.tasks);
+    const questions = tasks.filter(({ kind }) => kind === 'question');
     return {
-      writing: progressOf(tasks),
+      writing: progressOf(questions.length > 0 ? questions : tasks),
       missing: missingFrom(draft.call.content, saved),
       inProgress: tasks.filter(({ state }) => state === 'in-progress').length,
       hasText: saved.answers.some(({ text }) => text.trim() !== ''),

@@ -1,5 +1,6 @@
 // Where each step of a candidature stands, and what to do next. The overview and the home page both show it.
-import { inLang } from '#kit/base/i18n.ts';
+import { counted } from '#kit/base/grammar.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { valueText } from '#kit/blocks/value.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import {
@@ -21,7 +22,7 @@ import { planFindings } from '../plan/findings.queries.ts';
 import { planPath } from '../plan/paths.rules.ts';
 import { planSums } from '../plan/sums.rules.ts';
 import type { DraftProgress } from './progress.queries.ts';
-import { stepWords } from './steps.messages.ts';
+import { missingNames, stepWords } from './steps.messages.ts';
 import { importListPath, type StepKey, selectionsPath } from './steps.rules.ts';
 
 export interface StepLink {
@@ -128,6 +129,14 @@ function supportStep({ lang }: Visit, { slug }: Candidature, progress: DraftProg
   };
 }
 
+function missingText(missing: DraftProgress['missing'], lang: Lang): string {
+  if (missing.length === 0) return dossierWords.missingCount[lang](0);
+  const counts = [...Map.groupBy(missing, (one) => one.kind)].map(([kind, { length }]) =>
+    counted(length, lang, missingNames[kind][lang]),
+  );
+  return stepWords.missing[lang](new Intl.ListFormat(lang).format(counts));
+}
+
 function answersStep({ lang }: Visit, { slug }: Candidature, progress: DraftProgress): Step {
   const w = inLang(stepWords, lang);
   const { writing, missing, inProgress, firstPath } = progress;
@@ -140,7 +149,7 @@ function answersStep({ lang }: Visit, { slug }: Candidature, progress: DraftProg
     tone: !first && inProgress === 0 ? 'success' : filled === 0 ? 'todo' : 'warning',
     status: w.filled(filled, writing.all),
     lines: [
-      !first && inProgress > 0 ? w.inProgress(inProgress) : dossierWords.missingCount[lang](missing.length),
+      !first && inProgress > 0 ? w.inProgress(inProgress) : missingText(missing, lang),
       ...missing.slice(0, missingShown).map(({ name, path }) => ({ path: at(path), label: name[lang] })),
     ],
     action: left ?? { path: at(firstPath), label: w.reread },

@@ -1,5 +1,13 @@
 import { counted } from '#kit/base/grammar.ts';
 
+export const missingNames = {
+  question: { fr: 'réponse', en: 'answer' },
+  indicator: { fr: 'chiffre', en: 'figure' },
+  piece: { fr: 'pièce', en: 'document' },
+  reply: { fr: 'champ', en: 'field' },
+  eligibility: { fr: 'condition', en: 'condition' },
+} as const;
+
 export const stepWords = {
   notBegun: { fr: 'À commencer', en: 'Not started' },
   underWay: { fr: 'En cours', en: 'In progress' },
@@ -80,6 +88,7 @@ export const stepWords = {
     fr: (done: number, all: number) => `${done} sur ${all}`,
     en: (done: number, all: number) => `${done} of ${all}`,
   },
+  missing: { fr: (list: string) => `Il manque ${list}.`, en: (list: string) => `Still missing: ${list}.` },
   inProgress: {
     fr: (count: number) =>
       `Tout est rempli. ${counted(count, 'fr', 'réponse est encore en cours', 'réponses sont encore en cours')}.`,

@@ -6,6 +6,7 @@ import { mayStillChange } from '../../model/support-window.rules.ts';
 import { isTeamRole } from '../candidatures/membership.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { isWriterPage } from '../candidatures/writer-pages.rules.ts';
+import { resumeParameter } from '../dossier/answers/rules.ts';
 import {
   importListPath,
   isTerritoryPage,
@@ -98,7 +99,9 @@ function offeredPages(visit: Visit, candidature: Candidature): DossierPage[] {
     .filter(({ name, only }) => (isShown[name] ?? true) && only !== (isExternal ? 'here' : 'external'))
     .map((one) => ({
       ...one,
-      path: fullPath(candidature, one.path) + (one.name === 'write' ? `/${firstQuestion?.key}` : ''),
+      path:
+        fullPath(candidature, one.path) +
+        (one.name === 'write' ? `/${firstQuestion?.key}?${resumeParameter}` : ''),
     }))
     .filter(({ path }) => opensPage(visit, path));
 }

@@ -9,6 +9,8 @@ import { fileNow } from '../candidatures/progress.queries.ts';
 import { ExpectedLine } from '../candidatures/status.component.tsx';
 import { WaiverNote } from '../candidatures/waiver.component.tsx';
 import { AwaitedRequests, awaitedRequests } from '../dossier/awaited-requests.component.tsx';
+import { countInBrief } from '../dossier/figures/counts.rules.ts';
+import { evidenceSlug } from '../dossier/figures/queries.ts';
 import { missingFrom, type Task, tasksOf } from '../dossier/tasks.rules.ts';
 import { attachmentWarnings } from '../letters/files/attachments.component.tsx';
 import { planCheck } from '../plan/check.component.tsx';
@@ -33,6 +35,10 @@ export const showCompleteness: Screen = async (visit) => {
   const { draft } = read;
   const missing = missingFrom(call.content, draft);
   const tasks = tasksOf(call.content, draft).flatMap((group) => group.tasks);
+  const countOf = ({ kind, key }: Pick<Task, 'kind' | 'key'>): string | undefined => {
+    const indicator = kind === 'indicator' && call.content.indicators.find((one) => one.key === key);
+    return indicator ? countInBrief(read.toFreeze.overview ?? [], evidenceSlug(indicator), lang) : undefined;
+  };
   const old = await oldFigures(ctx, candidature);
   const warnings = await printWarningList(visit, candidature, read);
   const fileWarnings = await attachmentWarnings(visit, candidature);
@@ -79,7 +85,14 @@ export const showCompleteness: Screen = async (visit) => {
               )}
           </Notice>
         )}
-        <MissingList visit={visit} slug={slug} missing={missing} />
+        <MissingList visit={visit} slug={slug} missing={missing.filter((one) => !countOf(one))} />
+        <Listed
+          visit={visit}
+          slug={slug}
+          title={w.checkCounted}
+          tasks={tasks.filter((task) => task.state === 'to-do' && countOf(task))}
+          noteOf={(task) => w.countedMeanwhile(countOf(task) ?? '')}
+        />
         {votes}
         {fileWarnings}
         {warnings}
@@ -96,6 +109,7 @@ export const showCompleteness: Screen = async (visit) => {
           slug={slug}
           title={w.checkBlanks}
           tasks={tasks.filter((task) => task.state === 'blank' && task.kind !== 'reply')}
+          noteOf={({ reason }) => reason && w.reason(reason)}
         />
         {draft.waivers.length > 0 && (
           <section aria-labelledby="waived">
@@ -115,10 +129,10 @@ type ListedProps = {
   readonly slug: string;
   readonly title: string;
   readonly tasks: readonly Task[];
+  readonly noteOf?: (task: Task) => string | null;
 };
 
-function Listed({ visit, slug, title, tasks }: ListedProps) {
-  const w = inLang(dossierWords, visit.lang);
+function Listed({ visit, slug, title, tasks, noteOf }: ListedProps) {
   if (tasks.length === 0) return null;
   return (
     <section>
@@ -127,10 +141,10 @@ function Listed({ visit, slug, title, tasks }: ListedProps) {
         {tasks.map((task) => (
           <li key={task.key}>
             <a href={visit.href(`/candidatures/${slug}${task.path}`)}>{task.name[visit.lang]}</a>
-            {task.reason !== null && task.state === 'blank' && (
+            {noteOf?.(task) && (
               <>
                 <br />
-                <span class="muted">{w.reason(task.reason)}</span>
+                <span class="muted">{noteOf(task)}</span>
               </>
             )}
           </li>

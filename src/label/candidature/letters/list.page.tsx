@@ -180,6 +180,8 @@ export async function showLetters(visit: Visit): Promise<Response> {
   const link = takeLetterLink(visit, path);
   const questions = await pairQuestions(visit, candidature, isOpen ? letters : []);
   const offers = isOpen ? await countWaitingOffers(ctx, candidature.id) : 0;
+  // Without mail, the first thing to do is in the notice.
+  const isUnbegun = letters.length === 0 && visit.site.mail === 'none';
   return page(visit, {
     title: w.title,
     ...dossierFrame(lang, candidature),
@@ -204,7 +206,7 @@ export async function showLetters(visit: Visit): Promise<Response> {
         )}
         <PersonalCount lang={lang} count={await countPersonalSupporters(ctx, candidature.id)} />
         {questions.open}
-        {isOpen && deadlineLine(visit, requests)}
+        {isOpen && !isUnbegun && deadlineLine(visit, requests)}
         {candidature.call.content.parameters.oneSignatoryPerStructure === 'yes' && <p>{w.ruleOne}</p>}
         {letters.length === 0 ? (
           isOpen && visit.site.mail !== 'none' && <p>{w.lead}</p>
@@ -216,7 +218,9 @@ export async function showLetters(visit: Visit): Promise<Response> {
         )}
         <SelectionForms visit={visit} requests={requests} />
         {questions.answered}
-        {isOpen ? (
+        {isOpen && isUnbegun ? (
+          <invitation.Form visit={visit} thing={inviting} folded={w.inviteTitle} />
+        ) : isOpen ? (
           <section aria-labelledby="invite-title">
             <h2 id="invite-title">{w.inviteTitle}</h2>
             <invitation.Form visit={visit} thing={inviting} />

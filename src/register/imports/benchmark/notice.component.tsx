@@ -30,7 +30,6 @@ export async function benchmarkNotice(
           <a class="button" href={href(findingsPath)}>
             {nationalWords.findings[lang]}
           </a>
-          <a href={href('/acteurs/imports/nouveau')}>{nationalWords.another[lang]}</a>
           <a href={href(comparisonPath)}>{comparisonWords.see[lang]}</a>
         </p>
       )}

@@ -3,10 +3,11 @@
 import { plainWords } from '#kit/base/text.ts';
 import { mostly, testedMax } from '#kit/imports/column-values.ts';
 import type { Review } from '#kit/imports/review.ts';
+import type { ChosenRow } from '#kit/imports/rows.ts';
 import { type Choices, type ColumnChoice, fieldOf } from '#kit/imports/target.ts';
 import { inclusionContent } from '#register/actors/model/inclusion.rules.ts';
 import { inBoth } from '#register/observatory/findings/model/finding.rules.ts';
-import { columnsOf } from '../perimeter/questions.rules.ts';
+import { columnsOf, locationReader } from '../perimeter/questions.rules.ts';
 import { nationalLocations } from './companies.rules.ts';
 import { summedValue } from './rows.rules.ts';
 import { listWords as w } from './words.rules.ts';
@@ -17,6 +18,16 @@ export async function looksNational(file: Pick<Review, 'target' | 'choices' | 'r
   const step = Math.ceil(file.rows.length / sampledRows);
   const sample = file.rows.filter(({ line }) => line % step === 0);
   return (await nationalLocations(sample, columnsOf(file))) !== null;
+}
+
+/** Tells the rows of a national list that are not the territory's. */
+export async function elsewhereIn(
+  review: Review,
+  perimeter: readonly string[],
+): Promise<((row: ChosenRow) => boolean) | undefined> {
+  if (perimeter.length === 0 || !(await looksNational(review))) return undefined;
+  const locate = locationReader(columnsOf(review), perimeter);
+  return (row) => locate(row).side !== 'inside';
 }
 
 const identifier = /\b(?:codes?|id|identifiant|sire[nt]|tel|telephone|postale?|latitude|longitude)\b|%/;

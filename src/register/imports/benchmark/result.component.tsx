@@ -29,11 +29,18 @@ async function rankLines({ ctx, lang }: Visit, id: string): Promise<string[]> {
   const comparison = (await readComparisons(ctx)).find(({ list }) => list.importIds?.includes(id));
   if (!comparison) return [w.notCompared];
   const findings = strongestFirst(findingsOf(comparison));
-  if (findings.length > 0) return findings.map((one) => findingLabel(one, lang));
-  const standings = measuresOf(comparison).map(
-    (measure) => `${measure.name[lang]}. ${standingText(comparison, measure, lang)}`,
-  );
-  return [w.noRank, ...standings];
+  const measures = measuresOf(comparison);
+  const standings = measures
+    .filter((measure) => findings.length === 0 || measure.isPerInhabitant)
+    .filter(({ key }) => !findings.some((one) => one.key.endsWith(`-${key}-${comparison.list.key}`)))
+    .map((measure) => `${w.noFinding} ${measure.name[lang]}. ${standingText(comparison, measure, lang)}`);
+  const isUnsummed = comparison.list.counts.column && !measures.some((one) => one.isColumn);
+  return [
+    ...findings.map((one) => findingLabel(one, lang)),
+    ...standings,
+    ...(isUnsummed ? [w.fewValues] : []),
+    ...(standings.length > 0 ? [w.noRank] : []),
+  ];
 }
 
 async function directoryLines(

@@ -34,9 +34,14 @@ export const listWords = {
     en: 'For example: French Tech Next40/120 2023',
   },
   brought: { fr: 'Ce que cette liste apporte à vos constats', en: 'What this list brings to your findings' },
+  noFinding: { fr: 'Pas de constat\u00a0:', en: 'No finding:' },
+  fewValues: {
+    fr: 'La colonne choisie ne donne pas de rang : elle est vide dans les deux tiers des lignes.',
+    en: 'The chosen column gives no rank: it is blank in two thirds of the rows.',
+  },
   noRank: {
-    fr: 'Aucun constat de rang : il faut être dans le premier ou le dernier tiers des territoires de votre taille, avec assez de lignes.',
-    en: 'No finding of rank: that takes a place in the first or last third of the territories of your size, with enough rows.',
+    fr: 'Un rang est un atout dans le premier tiers des territoires de votre taille, et un point faible dans le dernier, s’il y a assez de données.',
+    en: 'A rank is a strength in the first third of the territories of your size, and a weakness in the last, if there is enough data.',
   },
   notNational: {
     fr: 'Aucun rang : il faudrait une liste de toute la France, avec ses communes.',

@@ -55,25 +55,28 @@ export function withoutSmallAmount(choices: Choices, row: ChosenRow): ChosenRow 
   };
 }
 
-export async function askSmallRounds({
-  target,
-  choices,
-  rows,
-  questions,
-  isReadable,
-}: Review): Promise<void> {
+/** If they are all `elsewhere`, in rows that only rank other places, they are suggested as the list gives them. */
+export async function askSmallRounds(
+  { target, choices, rows, questions, isReadable }: Review,
+  isElsewhere: (row: ChosenRow) => boolean = () => false,
+): Promise<void> {
   const fields = choices.columns.map(({ field }) => field ?? '');
   // An export has a column of versions, and its amounts were confirmed when they came in.
   if (!isReadable || fields.includes('version') || !fields.some((one) => amountFields.includes(one))) return;
   const write = cellWriter(target, choices);
   const nameAt = fields.findIndex((one) => one === 'company' || one === 'name');
   const options = (['keep', 'unknown'] as const).map((value) => ({ value, label: words[value] }));
+  const examples: string[] = [];
+  let suggested: string | undefined = 'keep';
   for await (const row of withPauses(rows)) {
     const [column] = smallColumns(choices, write(row));
     if (!column || row.hidden) continue;
     const example = `${row.cells[nameAt] ?? row.line} (${row.cells[column.index]})`
       .slice(0, 80)
       .toWellFormed();
-    questions.ask({ name: smallRoundsField, label: words.question, options }, example);
+    examples.push(example);
+    if (!isElsewhere(row)) suggested = undefined;
   }
+  for (const example of examples)
+    questions.ask({ name: smallRoundsField, label: words.question, options, suggested }, example);
 }

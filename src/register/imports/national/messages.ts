@@ -7,8 +7,8 @@ export const nationalWords = {
     en: 'This list covers France. Where is it from?',
   },
   why: {
-    fr: 'Totem en tire votre rang et vos spécialités, et un chiffre publié cite sa source. Sans adresse ni licence, ses constats et ses mots-clés restent réservés à l’équipe. Si vous datez la source, les chiffres sans année seront au plus tard de cette année-là.',
-    en: 'Totem works out your rank and your specialities from it, and a published figure cites its source. Without an address or a licence, its findings and its tags stay with the team. If you date the source, figures without a year are from that year at the latest.',
+    fr: 'Totem en tire votre rang et vos spécialités. Donnez son adresse ou sa licence : sinon, ses constats et ses mots-clés restent réservés à l’équipe, et n’iront pas dans un dossier. Ses chiffres sans année seront au plus tard de l’année de la liste.',
+    en: 'Totem works out your rank and your specialities from it. Give its address or its licence: otherwise its findings and its tags stay with the team, and cannot go in an application. Its figures without a year are from the list’s year at the latest.',
   },
   inside: {
     fr: (count: number) =>

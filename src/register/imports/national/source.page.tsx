@@ -9,12 +9,13 @@ import { formWords } from '#kit/forms/messages.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { ChoiceFault } from '#kit/imports/answers.ts';
 import type { ChoicesFormProps, FieldState } from '#kit/imports/choices-form.tsx';
+import type { AskedQuestion } from '#kit/imports/questions.ts';
 import type { Review } from '#kit/imports/review.ts';
 import { perimeterCodes } from '#register/actors/places/perimeter.queries.ts';
 import { importFaultWords, importWords } from '#register/actors/sources/messages.ts';
 import { sourceFaults, sourceOf, withOwnFile } from '#register/actors/sources/rules.ts';
 import { isOwnFile } from '../changes/edits.queries.ts';
-import { columnsOf, locationReader } from '../perimeter/questions.rules.ts';
+import { columnsOf, locationReader, perimeterFields } from '../perimeter/questions.rules.ts';
 import type { ImportNow } from '../queries.ts';
 import { citeSource } from '../upload.actions.ts';
 import { nationalWords } from './messages.ts';
@@ -51,12 +52,19 @@ function SourceFields({ lang, one, field }: { lang: Lang; one: ImportNow; field:
   );
 }
 
+/** What is counted, of which year, and what becomes public. */
+const caseQuestions = /^(?:summed|word|laureates|award|year-.*|visibility.*)$/;
+
+function changesCase({ name, answer }: AskedQuestion): boolean {
+  return perimeterFields.includes(name) ? answer !== 'leave' : caseQuestions.test(name);
+}
+
 /** Without a perimeter every row would enter the directory, so the preview cannot be skipped. */
 export async function nationalParts(
   { ctx, lang }: Visit,
   one: ImportNow,
   review: Review,
-): Promise<Pick<ChoicesFormProps, 'first' | 'confirm'>> {
+): Promise<Pick<ChoicesFormProps, 'first' | 'confirm' | 'isInView'>> {
   const first = (field: FieldState): VNode => <SourceFields lang={lang} one={one} field={field} />;
   const perimeter = await perimeterCodes(ctx);
   if (perimeter.length === 0) return { first };
@@ -64,7 +72,11 @@ export async function nationalParts(
   let inside = 0;
   for await (const row of withPauses(review.rows)) inside += Number(locate(row).side === 'inside');
   const note = nationalWords.inside[lang](inside);
-  return { first, confirm: { label: nationalWords.import[lang], isEmpty: false, note } };
+  return {
+    first,
+    isInView: changesCase,
+    confirm: { label: nationalWords.import[lang], isEmpty: false, note },
+  };
 }
 
 /** Gives the draft the source that was typed. Left blank, it is the team's own file. */

@@ -41,6 +41,10 @@ function mayPublish({ list }: Comparison, { period = '' }: Pick<Measure, 'period
   return list.isPublic && !list.needsRecount && !list.hiddenPeriods.includes(period);
 }
 
+function listedCompanies({ list, own }: Comparison): Pick<Finding, 'listedCompanies'> {
+  return list.counts.subject === 'organisations' ? {} : { listedCompanies: own.tally.companies };
+}
+
 /** The first ones, so that no bar hides who is ahead, and the territory wherever it stands. */
 function leaders(own: Area, others: readonly Area[], of: (area: Area) => number, count: number): Area[] {
   return [
@@ -191,6 +195,7 @@ function rankFinding(comparison: Comparison, measure: Measure): Finding[] {
         reserve,
       ),
       note: noteOf(comparison, sumDefinition(comparison, measure)),
+      ...(measure.key === 'companies' && listedCompanies(comparison)),
       isPublishable: mayPublish(comparison, measure),
       hasPublicList: comparison.list.isPublic,
       strength: rankStrength(comparison, measure, rank, reserve !== false || without !== null),
@@ -283,6 +288,7 @@ function tagFinding(comparison: Comparison, speciality: TagShare, position: numb
       fr: `Entreprises auxquelles la liste donne le secteur ou le mot-clé «\u00a0${tag.label}\u00a0», parmi d’autres. Sur les ${list.counts.tags.length} secteurs et mots-clés essayés, le hasard seul donnerait un tel écart à moins d’un territoire sur cent.${isConcentrated ? '' : bars.fr}`,
       en: `Companies to which the list gives the sector or tag “${tag.label}”, among others. Over the ${list.counts.tags.length} sectors and tags that were tried, chance alone would give such a gap to fewer than one territory in a hundred.${isConcentrated ? '' : bars.en}`,
     }),
+    ...listedCompanies(comparison),
     isPublishable: mayPublish(comparison),
     hasPublicList: comparison.list.isPublic,
     strength: Math.max(30, 60 + Math.min(count, 25) - 4 * position + (isConcentrated ? 8 : 0)),

@@ -49,7 +49,7 @@ export const keepForm: DeclaredForm<TeamFindings> = fieldForm({
   },
 });
 
-const ways = ['up', 'down', 'remove', 'publish', 'unpublish'] as const;
+const ways = ['up', 'down', 'remove', 'publish', 'unpublish', 'seen'] as const;
 
 /** The page gives the buttons that apply. */
 export const arrangeForm: DeclaredForm<TeamFindings> = fieldForm({
@@ -65,6 +65,10 @@ export const arrangeForm: DeclaredForm<TeamFindings> = fieldForm({
     const { way } = sent.values;
     if (!kept.some((one) => one.key === key)) return refuse('ALREADY_DONE');
     if (way === 'remove') return removeFinding(ctx, key, sent.key);
+    if (way === 'seen') {
+      const { finding, title } = kept.find((one) => one.key === key) ?? {};
+      return finding && !title ? saveTitle(ctx, finding, null, sent.key) : refuse('FINDING_GONE');
+    }
     if (way === 'publish' || way === 'unpublish')
       return kept.some((one) => one.key === key && one.finding && isWeakness(one.finding))
         ? publishWeakness(ctx, key, way === 'publish', sent.key)

@@ -1,3 +1,4 @@
+import { counted } from '#kit/base/grammar.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import type { Withdrawal } from './kept.rules.ts';
 import { type Finding, isWeakness, sentenceOf } from './model/finding.rules.ts';
@@ -5,14 +6,26 @@ import { type Finding, isWeakness, sentenceOf } from './model/finding.rules.ts';
 export const findingWords = {
   title: { fr: 'Constats', en: 'Findings' },
   lead: {
-    fr: 'Un constat est ce que vos données permettent d’affirmer sur le territoire : un atout ou un point faible. Un atout devient public une fois retenu. Les chiffres suivent les données.',
-    en: 'A finding is what your data lets you say about the territory: a strength or a weakness. A strength becomes public once you keep it. The figures follow the data.',
+    fr: 'Vos atouts et vos points faibles, d’après vos listes.',
+    en: 'Your strengths and weaknesses, from your lists.',
   },
+  keptCount: {
+    fr: (kept: number, all: number) => `${counted(kept, 'fr', 'retenu')} sur ${all}`,
+    en: (kept: number, all: number) => `${kept} of ${all} kept`,
+  },
+  proposedHint: { fr: 'Un atout retenu devient public.', en: 'A strength that you keep becomes public.' },
+  changed: {
+    fr: (before: string) =>
+      `Ce constat a suivi vos données. Quand vous l’avez retenu, il disait\u00a0: «\u00a0${before}\u00a0».`,
+    en: (before: string) => `This finding has followed your data. When you kept it, it said: “${before}”.`,
+  },
+  seen: { fr: 'Garder la nouvelle version', en: 'Keep the new version' },
   kept: { fr: 'Retenus', en: 'Kept' },
   keptHint: {
-    fr: 'Votre site et votre rapport annuel les montrent dans cet ordre. Un dossier les propose parmi ses données. Dans un courriel, collez l’adresse d’un constat seule sur sa ligne.',
-    en: 'Your site and your annual report show them in this order. A dossier offers them among its data. In an e-mail, paste a finding’s address on a line of its own.',
+    fr: 'Votre dossier, votre site et votre rapport annuel les montrent dans cet ordre.',
+    en: 'Your application, your site and your annual report show them in this order.',
   },
+  next: { fr: 'À faire ensuite', en: 'What to do next' },
   withdrawn: { fr: 'Retirés de la publication', en: 'Withdrawn from publication' },
   proposed: { fr: 'Proposés', en: 'Proposed' },
   weaknesses: { fr: 'Points faibles', en: 'Weaknesses' },

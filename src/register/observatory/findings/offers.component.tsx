@@ -6,6 +6,8 @@ import type { NamedTerritory } from '#register/actors/places/territory-codes.rul
 export interface FindingsOffer {
   /** The value of `act` in its form, which is sent to the team's page. */
   readonly act: string;
+  /** It comes above the findings, once some are kept. */
+  readonly isNextJob?: boolean;
   /** Null when there is nothing to offer. */
   draw(visit: Visit): Promise<VNode | null>;
   postOn?(page: (visit: Visit) => Promise<Response>): Screen;
@@ -20,7 +22,7 @@ export type FollowPerimeter = (
 
 const title = { fr: 'Pour obtenir plus de constats', en: 'To get more findings' } as const;
 
-export async function drawOffers(visit: Visit, offers: readonly FindingsOffer[]): Promise<VNode | null> {
+export async function offerCards(visit: Visit, offers: readonly FindingsOffer[]): Promise<VNode[]> {
   const cards: VNode[] = [];
   for (const { act, draw } of offers) {
     const content = await draw(visit);
@@ -31,6 +33,11 @@ export async function drawOffers(visit: Visit, offers: readonly FindingsOffer[])
         </div>,
       );
   }
+  return cards;
+}
+
+export async function drawOffers(visit: Visit, offers: readonly FindingsOffer[]): Promise<VNode | null> {
+  const cards = await offerCards(visit, offers);
   if (cards.length === 0) return null;
   return (
     <section class="finding-group" aria-labelledby="plus">

@@ -14,7 +14,7 @@ import { bestThree, isShownTo, type KeptFinding, pictureFilePath, publicFindingP
 import { findingWords, withdrawalText } from './messages.ts';
 import { FindingCard } from './model/card.component.tsx';
 import { type Finding, isWeakness, sentenceOf } from './model/finding.rules.ts';
-import { drawOffers, type FindingsOffer } from './offers.component.tsx';
+import { drawOffers, type FindingsOffer, offerCards } from './offers.component.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -33,12 +33,14 @@ function KeptCard({ visit, all, kept }: Props & { readonly kept: KeptFinding }):
     .map((way): Button => ({ label: w[way], icon: way, kind: 'secondary', name: 'way', value: way }));
   const isWeak = !withdrawal && finding !== null && isWeakness(finding);
   const publication = kept.isPublished ? 'unpublish' : 'publish';
-  const others = (isWeak ? ([publication, 'remove'] as const) : (['remove'] as const)).map(
-    (way): Button => ({ label: w[way], kind: 'secondary', name: 'way', value: way }),
-  );
+  const hasChanged = !withdrawal && !kept.title && about !== lastRead[lang];
+  const others = ([hasChanged && 'seen', isWeak && publication, 'remove'] as const)
+    .filter((way) => way !== false)
+    .map((way): Button => ({ label: w[way], kind: 'secondary', name: 'way', value: way }));
   const tools = (
     <div class="finding-tools">
       {withdrawal && <Notice kind="warning" text={withdrawalText(withdrawal, finding)[lang]} />}
+      {hasChanged && <Notice kind="warning" text={w.changed(lastRead[lang])} />}
       {isWeak && <Notice kind="info" text={kept.isPublished ? w.publishedWeakness : w.unpublishedWeakness} />}
       {isShownTo('public', kept) && (
         <p class="row">
@@ -58,7 +60,7 @@ function KeptCard({ visit, all, kept }: Props & { readonly kept: KeptFinding }):
     </div>
   );
   return finding ? (
-    <FindingCard finding={finding} lang={lang}>
+    <FindingCard finding={finding} lang={lang} foldsNote>
       {tools}
     </FindingCard>
   ) : (
@@ -72,7 +74,7 @@ function KeptCard({ visit, all, kept }: Props & { readonly kept: KeptFinding }):
 function ProposedCard({ visit, all, finding }: Props & { readonly finding: Finding }): VNode {
   const { lang } = visit;
   return (
-    <FindingCard finding={finding} lang={lang}>
+    <FindingCard finding={finding} lang={lang} foldsNote>
       <div class="finding-tools">
         {finding.isPublishable ? (
           <keepForm.Form
@@ -154,13 +156,27 @@ export async function drawFindings(
       .filter((one) => isWeakness(one) === areWeak)
       .map((one) => <ProposedCard key={one.key} visit={visit} all={all} finding={one} />);
   const lists = await readComparisons(visit.ctx);
+  const isFirst = (offer: FindingsOffer): boolean => kept.length > 0 && offer.isNextJob === true;
+  const next = await offerCards(visit, offers.filter(isFirst));
+  const shown = kept.filter((one) => !one.withdrawal).length;
+  const state = proposals.length > 0 && (
+    <span class="badge" data-tone={shown > 0 ? 'success' : 'todo'}>
+      {w.keptCount(shown, proposals.length)}
+    </span>
+  );
   return page(visit, {
     title: w.title,
-    heading: { lead: w.lead },
-    actions: [{ path: '/territoire', label: w.territory }],
+    heading: { lead: w.lead, state },
+    actions: [kept.length > 0 && { path: '/territoire', label: w.territory }],
     body: (
       <>
         {kept.length + proposals.length === 0 && <EmptyState title={w.none} text={w.noneText} />}
+        {next.length > 0 && (
+          <section class="finding-group" aria-labelledby="suite">
+            <h2 id="suite">{w.next}</h2>
+            {next}
+          </section>
+        )}
         <Group id="retires" title={w.withdrawn} cards={keptCards(true)} />
         <Group id="retenus" title={w.kept} cards={keptCards(false)}>
           <p class="muted">{w.keptHint}</p>
@@ -173,13 +189,19 @@ export async function drawFindings(
               button={w.keepBest}
             />
           )}
+          <p class="muted">{w.proposedHint}</p>
         </Group>
         <Group id="points-faibles" title={w.weaknesses} cards={proposedCards(true)}>
           <p class="muted">{w.weaknessesHint}</p>
         </Group>
         {lists.length > 0 && !proposals.some(isWeakness) && <Notice kind="info" text={w.noWeakness} />}
         {!proposals.some(({ kind }) => kind === 'speciality') && <NoSpeciality visit={visit} lists={lists} />}
-        {await drawOffers(visit, offers)}
+        {
+          await drawOffers(
+            visit,
+            offers.filter((one) => !isFirst(one)),
+          )
+        }
       </>
     ),
   });

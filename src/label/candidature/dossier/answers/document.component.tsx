@@ -3,6 +3,7 @@
 import type { VNode } from 'preact';
 import type { AskedRequest } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
+import { formatInstant } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Heading } from '#kit/ui/page-head.tsx';
 import { TurboFrame } from '#kit/ui/turbo-frame.tsx';
@@ -65,8 +66,8 @@ export async function dossierDocument(
   const groups = tasksOf(content, draft);
   const tasks = groups.flatMap((group) => group.tasks);
   const figures = progressOf(tasks.filter(({ kind }) => kind === 'indicator'));
-  const { done, all } = progressOf(tasks.filter(({ kind }) => kind === 'question'));
-  const heading = { kicker: candidature.title[lang], lead: documentWords.written[lang](done, all) };
+  const { done, blank, all } = progressOf(tasks.filter(({ kind }) => kind === 'question'));
+  const heading = { kicker: candidature.title[lang], lead: documentWords.written[lang](done + blank, all) };
   const body = (
     <div class="panel dossier-document">
       {/* Enter presses a form's first button, which would otherwise be an earlier question's. */}
@@ -167,6 +168,9 @@ function ClosedAnswer({ visit, candidature, question, answers, work }: PartProps
           {documentWords[isWritten ? 'edit' : 'write'][lang]}
           <span class="visually-hidden">, {question.ask[lang]}</span>
         </button>
+        {answer && isWritten && (
+          <span class="muted">{documentWords.savedOn[lang](formatInstant(answer.editedAt, lang))}</span>
+        )}
         {owner && <span class="muted">{writingWords.ownedBy[lang](owner.name)}</span>}
         {comments > 0 && <strong>{writingWords.openCount[lang](comments)}</strong>}
       </p>

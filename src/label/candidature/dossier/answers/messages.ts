@@ -53,6 +53,7 @@ export const documentWords = {
     fr: (done: number, all: number) => `Réponses rédigées\u00a0: ${done} sur ${all}`,
     en: (done: number, all: number) => `Answers written: ${done} of ${all}`,
   },
+  savedOn: { fr: (when: string) => `Enregistrée le ${when}`, en: (when: string) => `Saved on ${when}` },
   options: { fr: 'Marquer comme prête, ou laisser vide', en: 'Mark as ready, or leave blank' },
   write: { fr: 'Écrire la réponse', en: 'Write the answer' },
   edit: { fr: 'Modifier la réponse', en: 'Edit the answer' },

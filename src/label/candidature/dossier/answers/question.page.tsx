@@ -9,6 +9,7 @@ import { autosaveWords } from '#kit/forms/autosave.messages.ts';
 import type { Autosaved } from '#kit/forms/autosave.ts';
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import { fieldIdPrefix } from '#kit/forms/page-forms.tsx';
+import { redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -22,11 +23,12 @@ import { mayStillChange } from '../../../model/support-window.rules.ts';
 import { ownDossier } from '../../candidatures/access.page.ts';
 import { dossierFrame } from '../../candidatures/navigation.component.tsx';
 import type { Candidature } from '../../candidatures/queries.ts';
-import { findAnswer, findAnswerText, findRevision, type SavedAnswer } from '../draft.queries.ts';
+import { findAnswer, findAnswerText, findRevision, readDraft, type SavedAnswer } from '../draft.queries.ts';
 import { embedWords } from '../embeds/messages.ts';
 import { OfferedBlocks } from '../embeds/offers.component.tsx';
 import { blockEmbed, blocksFor, withEmbed } from '../embeds/offers.rules.ts';
 import { blockChoices } from '../embeds/resolve.queries.ts';
+import { missingFrom } from '../tasks.rules.ts';
 import { visibleTeamwork } from '../writing/access.page.ts';
 import { TeamworkSection } from '../writing/comments.page.tsx';
 import { questionAddress, type Teamwork } from '../writing/rules.ts';
@@ -48,6 +50,7 @@ import {
   questionAnchor,
   questionPlace,
   reasonMax,
+  resumeParameter,
 } from './rules.ts';
 
 interface Answering {
@@ -411,6 +414,13 @@ function drawAlone(visit: Visit, { candidature, place }: Answering, body: VNode,
 }
 
 /** GET /candidatures/:slug/dossier/questions/:key: the whole document, open at this question. Its frame gets the editor alone. */
-export const showQuestion: Screen = async (visit) => drawDocument(visit, await load(visit));
+export const showQuestion: Screen = async (visit) => {
+  const answering = await load(visit);
+  const { id, slug, call } = answering.candidature;
+  if (!answering.saved || !visit.url.searchParams.has(resumeParameter)) return drawDocument(visit, answering);
+  const missing = missingFrom(call.content, await readDraft(visit.ctx, id));
+  const next = missing.find(({ kind }) => kind === 'question');
+  return next ? redirect(visit, questionAddress(slug, next.key)) : drawDocument(visit, answering);
+};
 
 export const postQuestion: Screen = answerForm.postOn(drawDocument);

@@ -32,6 +32,9 @@ export function questionPlace(call: CallContent, key: string): QuestionPlace | n
 }
 
 /** The id of a question's part of the document. */
+/** With it, a question's address leads to the first question that has no answer. */
+export const resumeParameter = 'suite';
+
 export function questionAnchor(key: string): string {
   return `question-${key}`;
 }

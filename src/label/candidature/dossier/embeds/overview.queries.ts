@@ -1,5 +1,6 @@
 // What a dossier's first page shows below its summary. It holds public data only.
 import type { Lang } from '#kit/base/i18n.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { findingChart } from '#register/parts.tsx';
@@ -29,6 +30,19 @@ function withShare(champions: AnswerBlock, share: AnswerBlock, isTitle: boolean)
   return { ...champions, fr: texts('fr'), en: texts('en') };
 }
 
+/** A page gives one number of companies: beside a finding that prints a list's, the directory's is left out if it differs. */
+function withoutOtherCounts(counts: AnswerBlock, listed: readonly number[]): AnswerBlock {
+  const texts = (lang: Lang): AnswerBlock[Lang] => ({
+    ...counts[lang],
+    items: counts[lang].items.filter(
+      (item) =>
+        (item.counts !== 'companies' && item.counts !== 'startups') ||
+        listed.every((count) => item.text === formatNumber(count, lang)),
+    ),
+  });
+  return { ...counts, fr: texts('fr'), en: texts('en') };
+}
+
 /**
  * The first kept strengths, with plain counts where there are too few, then the champions.
  * An imported dossier keeps what its own site showed.
@@ -48,8 +62,10 @@ export async function readOverview(reader: Ctx, dossier: Pick<Candidature, 'id'>
   const share = leaders ? kept.find(({ id }) => id === `${findingPrefix}champions-funds`) : undefined;
   const findings = kept.filter((one) => one !== share).slice(0, findingsMax);
   const counts = findings.length < findingsMax ? await findBlock(ctx, dossier, [], 'figures') : null;
+  const listed = all.flatMap((one) => one.listedCompanies ?? []);
+  const plain = counts && withoutOtherCounts(counts, listed);
   return [
-    ...(counts ? [counts] : []),
+    ...(plain?.fr.items.length ? [plain] : []),
     ...findings,
     ...(leaders
       ? [share ? withShare(leaders.block, share, (counted?.count ?? 0) <= championsMax) : leaders.block]

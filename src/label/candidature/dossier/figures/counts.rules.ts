@@ -1,6 +1,8 @@
 // The counts that a dossier can take from its territory's directory, and how a floor is recognised.
+import type { Lang } from '#kit/base/i18n.ts';
 import type { NamedTerritory } from '#register/public.ts';
 import { type Count, countDefinitions } from '../../../model/definitions.rules.ts';
+import type { AnswerBlock } from '../../../model/rich-answer.rules.ts';
 
 /** Audits follow only a `Count`. */
 export type CountKind = Count | 'startups' | 'research';
@@ -36,6 +38,16 @@ const typedNames: readonly (readonly [RegExp, CountKind])[] = [
 export function proposedCount(evidence: string): CountKind | null {
   const name = evidence.replace(/^(nombre-de?|number-of)-/, '');
   return countedAs.get(evidence) ?? typedNames.find(([pattern]) => pattern.test(name))?.[1] ?? null;
+}
+
+/** What the first page counts for an indicator, which the dossier prints while the team gives no figure. */
+export function countInBrief(
+  overview: readonly AnswerBlock[],
+  evidence: string,
+  lang: Lang,
+): string | undefined {
+  const items = overview.flatMap((block) => block[lang].items);
+  return items.find((item) => item.counts === proposedCount(evidence))?.text;
 }
 
 /** Null for a figure that was typed. */

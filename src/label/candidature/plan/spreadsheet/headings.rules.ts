@@ -13,7 +13,7 @@ const headings = {
   end: /^(date |annee )?(fin|echeance|end|due|deadline)( date)?$/,
   description: /^(description|descriptif|contenu|resume|details?)( action)?$/,
   priority: /^(priorite|axe|axe strategique|volet|pilier|priority)$/,
-  lead: /^(structure |organisme )?(pilote|porteur|porteuse|chef file|maitre ouvrage|lead)$/,
+  lead: /^(structure |organisme )?(pilote|pilotage|porteur|porteuse|porte par|responsable|referente?|chef (file|projet)|maitre ouvrage|lead|owner|responsible)( action)?$/,
   target: /^(cibles?|indicateur|objectif chiffre|resultat attendu|targets?)$/,
   startValue: /^(valeur depart|valeur initiale|depart|starting value)$/,
   value: /^(valeur visee|valeur cible|target value)$/,

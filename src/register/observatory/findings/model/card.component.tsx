@@ -9,6 +9,7 @@ interface CardProps {
   readonly lang: Lang;
   readonly level?: 2 | 3 | 4 | null;
   readonly noteNumber?: number;
+  readonly foldsNote?: boolean;
   readonly children?: ComponentChildren;
 }
 

@@ -44,6 +44,8 @@ export interface Finding {
   readonly note: FindingNote;
   /** For a share of the champions: how many it counts, and whether its caveat says that a source stated some totals. */
   readonly champions?: { readonly count: number; readonly hasStatedTotal: boolean };
+  /** The number of the territory's companies, where it prints that of a list. The directory may count others. */
+  readonly listedCompanies?: number;
   /** False if only the team may see it, as when its list is private. */
   readonly isPublishable: boolean;
   /** If it cannot be published all the same, it counts a hidden amount. */
