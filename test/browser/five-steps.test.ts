@@ -45,7 +45,7 @@ const companies = [
 /** Its number of students puts the territory in the middle of its group. */
 const schools = [
   'Nom;Ville;Type;Étudiants',
-  ...nationalCompanies(5).map(([name, town]) => `École ${name};${town};academic;1000`),
+  ...nationalCompanies(5).map(([name, town]) => `École ${name};${town};academic;${town === 'Meylan' ? 420 : 1000}`),
 ];
 
 const plan = [
