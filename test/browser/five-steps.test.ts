@@ -45,7 +45,9 @@ const companies = [
 /** Its number of students puts the territory in the middle of its group. */
 const schools = [
   'Nom;Ville;Type;Étudiants',
-  ...nationalCompanies(5).map(([name, town]) => `École ${name};${town};academic;${town === 'Meylan' ? 420 : 1000}`),
+  ...nationalCompanies(5).map(
+    ([name, town]) => `École ${name};${town};academic;${town === 'Meylan' ? 420 : 1000}`,
+  ),
 ];
 
 const plan = [
@@ -119,8 +121,7 @@ async function describeTerritory(team: Walker): Promise<void> {
 
 async function importPlan(team: Walker): Promise<void> {
   await team.follows(dossierNavWords.plan);
-  await team.follows(spreadsheetWords.title);
-  await team.heading(spreadsheetWords.title);
+  await team.unfolds(spreadsheetWords.title);
   await choose(team, 'plan.csv', plan);
   await team.presses(uploadWords.next);
   await team.presses(spreadsheetWords.confirm);

@@ -70,7 +70,7 @@ export function fieldScreens<Thing, Code extends string, Done, F extends FieldOr
     Handling<F, Thing, Code, Done> & {
       page(visit: Visit, thing: Thing): WithValues<ActPage, ValueOf<NoInfer<F>>>;
     },
-): FormScreens {
+): FormScreens<Thing> {
   return actScreens<Thing, Code, Done>({
     ...declaration,
     ...handlingOf<F, Thing, Code, Done>(declaration),

@@ -4,7 +4,7 @@ import type { ActScreens } from '../http/route-line.ts';
 import type { Screen, Visit } from '../http/visit.ts';
 import { Notice } from '../ui/notice.tsx';
 import { type Crumb, type PageOptions, page } from '../ui/page.tsx';
-import { declareForm, type FormHandling, type Sent } from './declare-form.tsx';
+import { type DeclaredForm, declareForm, type FormHandling, type Sent } from './declare-form.tsx';
 import type { FormContent, FormLook } from './form-spec.ts';
 import { formWords } from './messages.ts';
 import { hasRefusedForm } from './page-forms.tsx';
@@ -43,13 +43,17 @@ export interface Act<Thing, Code extends string, Done> extends FormHandling<Thin
 
 export type { ActScreens, Sent };
 
-export interface FormScreens extends ActScreens {
+export interface FormScreens<Thing = never> extends ActScreens {
+  /** The form alone, for another page. Refused, it comes back on its own. */
+  readonly Form: DeclaredForm<Thing>['Form'];
   /** For a second route, an upload, to which a button sends the whole form with its files. */
   postWithFiles(files: FileFields[string]): Screen;
 }
 
 /** The GET and the POST of a form: refused, it comes back with every fault and all that was typed; sent twice, it is done once. */
-export function actScreens<Thing, Code extends string, Done>(act: Act<Thing, Code, Done>): FormScreens {
+export function actScreens<Thing, Code extends string, Done>(
+  act: Act<Thing, Code, Done>,
+): FormScreens<Thing> {
   const { Form, postOn, postWithFilesOn } = declareForm<Thing, Code, Done>({
     ...act,
     form: (visit, thing) => {
@@ -90,6 +94,7 @@ export function actScreens<Thing, Code extends string, Done>(act: Act<Thing, Cod
     return shown.draw?.(options) ?? page(visit, options);
   };
   return {
+    Form,
     upload: act.files !== undefined && (act.takesPlainPost ? 'optional' : true),
     show: async (visit) => draw(visit, await act.load(visit)),
     post: postOn(draw),

@@ -129,12 +129,11 @@ function supportStep({ lang }: Visit, { slug }: Candidature, progress: DraftProg
   };
 }
 
-function missingText(missing: DraftProgress['missing'], lang: Lang): string {
-  if (missing.length === 0) return dossierWords.missingCount[lang](0);
+function missingByKind(missing: DraftProgress['missing'], lang: Lang): string {
   const counts = [...Map.groupBy(missing, (one) => one.kind)].map(([kind, { length }]) =>
     counted(length, lang, missingNames[kind][lang]),
   );
-  return stepWords.missing[lang](new Intl.ListFormat(lang).format(counts));
+  return new Intl.ListFormat(lang).format(counts);
 }
 
 function answersStep({ lang }: Visit, { slug }: Candidature, progress: DraftProgress): Step {
@@ -149,7 +148,8 @@ function answersStep({ lang }: Visit, { slug }: Candidature, progress: DraftProg
     tone: !first && inProgress === 0 ? 'success' : filled === 0 ? 'todo' : 'warning',
     status: w.filled(filled, writing.all),
     lines: [
-      !first && inProgress > 0 ? w.inProgress(inProgress) : missingText(missing, lang),
+      !first && inProgress > 0 ? w.inProgress(inProgress) : dossierWords.missingCount[lang](missing.length),
+      missing.length > missingShown && missingByKind(missing, lang),
       ...missing.slice(0, missingShown).map(({ name, path }) => ({ path: at(path), label: name[lang] })),
     ],
     action: left ?? { path: at(firstPath), label: w.reread },

@@ -88,7 +88,6 @@ export const stepWords = {
     fr: (done: number, all: number) => `${done} sur ${all}`,
     en: (done: number, all: number) => `${done} of ${all}`,
   },
-  missing: { fr: (list: string) => `Il manque ${list}.`, en: (list: string) => `Still missing: ${list}.` },
   inProgress: {
     fr: (count: number) =>
       `Tout est rempli. ${counted(count, 'fr', 'réponse est encore en cours', 'réponses sont encore en cours')}.`,

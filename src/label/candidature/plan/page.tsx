@@ -38,6 +38,7 @@ import { cellFaultWords, planWords } from './page.messages.ts';
 import { planForms, planPath } from './paths.rules.ts';
 import { readPlan } from './queries.ts';
 import { spreadsheetWords } from './spreadsheet/messages.ts';
+import { uploadForm } from './spreadsheet/page.tsx';
 import { planSums } from './sums.rules.ts';
 import { type PlanView, tableRows } from './tables.component.tsx';
 
@@ -186,6 +187,8 @@ async function draw(visit: Visit, { candidature, seen }: Edited): Promise<Respon
     seen: new Map([cellName(headRow, 'ambition'), ...names].map((name) => [name, ''])),
     draw: (drawing) => <PlanOverview {...parts} state={drawing.state} />,
   };
+  const isBlank = isOpen && plan.actions.length + plan.funding.length === 0;
+  const importLabel = spreadsheetWords.title[lang];
   return page(visit, {
     title: w.title,
     ...dossierFrame(lang, candidature),
@@ -195,7 +198,7 @@ async function draw(visit: Visit, { candidature, seen }: Edited): Promise<Respon
       isShort && { path: planPath(slug, planForms.funding), label: w.addFunding, main: true },
       view.hasForms && { path: planPath(slug, planForms.action), label: w.addAction, main: true },
       stage === 'labelled' && { path: planPath(slug, planForms.removed), label: w.removed },
-      isOpen && { path: planPath(slug, 'import'), label: spreadsheetWords.title[lang], icon: 'columns' },
+      isOpen && !isBlank && { path: planPath(slug, 'import'), label: importLabel, icon: 'columns' },
       <a
         key="workbook"
         class="button"
@@ -207,7 +210,14 @@ async function draw(visit: Visit, { candidature, seen }: Edited): Promise<Respon
       </a>,
     ],
     notice: !isOpen && { kind: 'info', text: view.hasForms ? w.labelled : dossierWords.closed[lang] },
-    body: isOpen ? <cellsForm.Form visit={visit} thing={edited} /> : <PlanOverview {...parts} state={null} />,
+    body: (
+      <>
+        {isBlank && (
+          <uploadForm.Form visit={visit} thing={{ candidature, imports: [] }} folded={importLabel} />
+        )}
+        {isOpen ? <cellsForm.Form visit={visit} thing={edited} /> : <PlanOverview {...parts} state={null} />}
+      </>
+    ),
   });
 }
 

@@ -16,8 +16,8 @@ export const findingWords = {
   proposedHint: { fr: 'Un atout retenu devient public.', en: 'A strength that you keep becomes public.' },
   changed: {
     fr: (before: string) =>
-      `Ce constat a suivi vos données. Quand vous l’avez retenu, il disait\u00a0: «\u00a0${before}\u00a0».`,
-    en: (before: string) => `This finding has followed your data. When you kept it, it said: “${before}”.`,
+      `Ce constat a changé. Quand vous l’avez retenu, il disait\u00a0: «\u00a0${before}\u00a0».`,
+    en: (before: string) => `This finding has changed. When you kept it, it said: “${before}”.`,
   },
   seen: { fr: 'Garder la nouvelle version', en: 'Keep the new version' },
   kept: { fr: 'Retenus', en: 'Kept' },

@@ -9,12 +9,12 @@ import { formatInstant } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, fieldScreens, hiddenField } from '#kit/fields/field-form.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
+import type { FormScreens } from '#kit/forms/act-screens.tsx';
 import { byField, type DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { textCeilings } from '#kit/forms/text-length.ts';
 import { postedForm } from '#kit/forms/uploaded-form.ts';
 import { download } from '#kit/http/answers.ts';
 import type { Form } from '#kit/http/form.ts';
-import type { ActScreens } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import {
@@ -226,7 +226,7 @@ function EarlierImports({ visit, candidature, imports }: Uploading & { readonly 
   );
 }
 
-export const uploadForm: ActScreens = fieldScreens({
+export const uploadForm: FormScreens<Uploading> = fieldScreens({
   load: loadUploading,
   files: { ...tableUpload, maxBytes: bytesMax },
   fields: {
