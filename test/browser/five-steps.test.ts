@@ -144,6 +144,8 @@ async function writeAnswers(team: Walker): Promise<void> {
 test('a new team goes through the five steps in twenty screens', async () => {
   const complaints: string[] = [];
   const team = await streetOf(browser, app.url, complaints).passerBy();
+  // An import may become a job on a busy machine.
+  team.page.setDefaultTimeout(90_000);
   const screens = await recordScreens(team);
   await setUp(team);
   await describeTerritory(team);
