@@ -43,7 +43,7 @@ onPeople(
 
     const kept = await keep(/les mieux financées/);
     const changed = await lead.send(kept.lacks(findingWords.seen).form(startWords.accept));
-    const sentence = await proposed(/^5 champions/);
+    const sentence = (await proposed(/^5 champions/)).replace(/\s/g, ' ');
     const card = findingCard(changed, sentence).shows('Les 10 entreprises les mieux financées');
     (await lead.send(card.form(`${findingWords.seen.fr}, ${sentence}`))).lacks(findingWords.seen);
   },
