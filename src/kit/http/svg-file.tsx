@@ -3,6 +3,8 @@ import { cloneElement, type VNode } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import type { Lang } from '../base/i18n.ts';
 import { QueueFull } from '../base/visitor-work.ts';
+import { inks, type Line, stacked } from '../blocks/shapes.ts';
+import { shapesMarkup } from '../blocks/svg.ts';
 import { resizeImage } from '../files/images.ts';
 import { htmlEscapedToXml } from '../formats/xml.ts';
 import { handoutText } from '../pdf/handout-text.ts';
@@ -22,9 +24,6 @@ export interface SvgFile {
 }
 
 const margin = 24;
-const lineHeight = 18;
-const headHeight = 56;
-const titleHeight = 30;
 
 /** An svg element as well-formed XML, whatever its texts hold. */
 export function renderSvg(svg: VNode): string {
@@ -79,10 +78,13 @@ export function svgFile(file: SvgFile, name: string): Response {
 /** A picture that stands alone: its title, its styles and what must be said with it are inside. */
 function standaloneSvg(file: SvgFile): string {
   const width = file.width + 2 * margin;
-  const lines = file.lines.flatMap((line) => folded(line, Math.floor(file.width / 6.2)));
-  const titles = folded(file.title, Math.floor(file.width / 12));
-  const top = headHeight + (titles.length - 1) * titleHeight + margin;
-  const height = top + file.height + margin + lines.length * lineHeight + margin;
+  const column = { x: margin, w: file.width };
+  const head = stacked([[file.title, 24, { isBold: true }]], { ...column, y: margin });
+  const top = head.height + 2 * margin;
+  const footTop = top + file.height + margin;
+  const lines = file.lines.map((line): Line => [line, 12, { colour: inks.soft }]);
+  const foot = stacked(lines, { ...column, y: footTop });
+  const height = Math.ceil(footTop + foot.height + margin);
   const markup = renderSvg(
     <svg
       xmlns="http://www.w3.org/2000/svg"
@@ -95,38 +97,12 @@ function standaloneSvg(file: SvgFile): string {
       <title>{file.title}</title>
       <style dangerouslySetInnerHTML={{ __html: standaloneStyle() }} />
       <rect class="p-paper" width={width} height={height} />
-      {titles.map((line, rank) => (
-        <text key={line} class="p-title" x={margin} y={headHeight + rank * titleHeight}>
-          {line}
-        </text>
-      ))}
+      <g dangerouslySetInnerHTML={{ __html: shapesMarkup(head.shapes) }} />
       {cloneElement(file.picture, { x: margin, y: top, width: file.width, height: file.height })}
-      {lines.map((line, rank) => (
-        <text
-          key={line}
-          class="p-note"
-          x={margin}
-          y={top + file.height + margin + (rank + 1) * lineHeight - 4}
-        >
-          {line}
-        </text>
-      ))}
+      <g dangerouslySetInnerHTML={{ __html: shapesMarkup(foot.shapes) }} />
     </svg>,
   );
   return file.lang === 'fr' ? frenchSpaces(markup) : markup;
-}
-
-/** Drawing programs do not fold text: long sentences are cut between words. */
-export function folded(line: string, letters: number): string[] {
-  const lines: string[] = [];
-  let current = '';
-  for (const word of line.split(' ')) {
-    if (current !== '' && current.length + word.length + 1 > letters) {
-      lines.push(current);
-      current = word;
-    } else current = current === '' ? word : `${current} ${word}`;
-  }
-  return [...lines, current];
 }
 
 let style: string | null = null;

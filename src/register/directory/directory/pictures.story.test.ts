@@ -261,7 +261,7 @@ story(
   async (world) => {
     const page = await world.visitor().get('/acteurs/chronologie?kind=startup');
     assert.match(page.path, /^\/acteurs\/tableau\?kind=startup&perimetre=annuaire/);
-    for (const part of ['.picture', 'table', 'a[href="/acteurs/chronologie.csv?kind=startup"]'])
+    for (const part of ['.block-bars', 'table', 'a[href="/acteurs/chronologie.csv?kind=startup"]'])
       assert.ok(page.root.querySelector(`#chronologie ${part}`), part);
   },
 );

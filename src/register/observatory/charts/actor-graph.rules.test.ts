@@ -131,6 +131,6 @@ test('a year where nothing happened is drawn; centuries before are gathered and 
     ],
   );
   const far = shownYears([year(1339), year(1900), year(2014)], (at) => `< ${at}`);
-  assert.deepEqual([far[0]?.label, far[0]?.begun, far.length], ['< 1945', 2, 71]);
+  assert.deepEqual([far[0]?.label, far[0]?.begun, far.length], ['< 1995', 2, 21]);
   assert.deepEqual(shownYears([], String), []);
 });

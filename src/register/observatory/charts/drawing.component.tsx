@@ -1,4 +1,8 @@
 import type { ComponentChildren, VNode } from 'preact';
+import type { Lang } from '#kit/base/i18n.ts';
+import type { Block } from '#kit/blocks/block.ts';
+import { blockGrid } from '#kit/blocks/grid.ts';
+import { shapesMarkup } from '#kit/blocks/svg.ts';
 import type { Extra } from '#register/actors/model/pictures.rules.ts';
 
 /** A drawing made on the server: an svg element of this size. */
@@ -8,6 +12,18 @@ export interface Sketch {
   readonly node: VNode;
   /** The same drawn for a phone, where the page shows it instead. */
   readonly narrow?: VNode;
+}
+
+/** Blocks as one picture, for a file. */
+export function blocksSketch(
+  blocks: readonly Block[],
+  label: string,
+  lang: Lang,
+  { width, perRow }: { readonly width: number; readonly perRow: number },
+): Sketch {
+  const { height, shapes } = blockGrid(blocks, width, perRow, { lang, size: 12 });
+  const node = <svg aria-label={label} dangerouslySetInnerHTML={{ __html: shapesMarkup(shapes) }} />;
+  return { width, height: Math.ceil(height), node };
 }
 
 /** A way of looking at some actors, whole: its page, its file and its frame are made of the same things. */
@@ -34,7 +50,7 @@ export interface Drawing {
   readonly sketch: Sketch | null;
   /** The sketch and its facts for a file, where they are not the page's. */
   readonly print?: () => Promise<{ readonly sketch: Sketch; readonly facts: readonly string[] }>;
-  /** What pages show in place of a sketch that is too tall. Its file stays whole. */
+  /** What pages show in place of a sketch that is too tall, or that is only for a file. */
   readonly folded?: readonly VNode[] | null;
   /** A second drawing, which pages show below the first. */
   readonly second?: { readonly title: string; readonly sketch: Sketch } | null;

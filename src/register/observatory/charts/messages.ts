@@ -336,8 +336,6 @@ export const timelineWords = {
   ended: { fr: 'Fin d’activité', en: 'Closed' },
   linksBegun: { fr: 'Liens créés', en: 'Links started' },
   linksEnded: { fr: 'Liens terminés', en: 'Links ended' },
-  actorsPanel: { fr: 'Organisations', en: 'Organisations' },
-  linksPanel: { fr: 'Liens', en: 'Links' },
   coverage: {
     fr: (begun: string, ended: string, total: string) =>
       `Sur ${counted(total, 'fr', 'organisation')}, la date de début est connue pour ${begun} et la date de fin pour ${ended}. Celles sans date connue ne sont pas affichées.`,
@@ -349,12 +347,6 @@ export const timelineWords = {
     en: (dated: string, total: string) => `Links with a known start date: ${dated} of ${total}.`,
   },
   before: { fr: (year: number) => `avant ${year}`, en: (year: number) => `before ${year}` },
-  keyBegun: { fr: 'Créations dans l’année', en: 'Started during the year' },
-  keyEnded: { fr: 'Fins dans l’année', en: 'Ended during the year' },
-  bar: {
-    fr: (year: string, begun: string, ended: string) => `${year} : débuts (${begun}), fins (${ended})`,
-    en: (year: string, begun: string, ended: string) => `${year}: ${begun} started, ${ended} ended`,
-  },
   none: {
     fr: 'Aucune date n’est connue pour ces organisations ni pour leurs liens.',
     en: 'No dates are known for these organisations or their links.',

@@ -1,9 +1,6 @@
 /** What a year of the picture counts: several years when they are gathered before the first one shown. */
 export interface ShownYear {
-  readonly year: number;
   readonly label: string;
-  /** True for the bar that gathers every year before `year`. */
-  readonly before: boolean;
   readonly begun: number;
   readonly ended: number;
   readonly linksBegun: number;
@@ -19,7 +16,7 @@ interface YearCounts {
 }
 
 /** As many years as a picture has room for. */
-const yearsMax = 70;
+const yearsMax = 20;
 
 /**
  * Every year from the first to the last, those where nothing happened included: a gap is a fact. When that is more than a picture
@@ -31,10 +28,10 @@ export function shownYears(years: readonly YearCounts[], before: (year: number) 
   const from = Math.max(first.year, last.year - yearsMax + 1);
   const old = years.filter((one) => one.year < from);
   const shown: ShownYear[] = [];
-  if (old.length > 0) shown.push({ ...summed(old), year: from, label: before(from), before: true });
+  if (old.length > 0) shown.push({ ...summed(old), label: before(from) });
   for (let year = from; year <= last.year; year += 1) {
     const found = years.filter((one) => one.year === year);
-    shown.push({ ...summed(found), year, label: String(year), before: false });
+    shown.push({ ...summed(found), label: String(year) });
   }
   return shown;
 }

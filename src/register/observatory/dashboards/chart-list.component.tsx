@@ -1,11 +1,9 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { blockGrid } from '#kit/blocks/grid.ts';
-import { shapesMarkup } from '#kit/blocks/svg.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { BlockView } from '#kit/ui/block.tsx';
 import { addressWith, picturePaths } from '#register/actors/model/pictures.rules.ts';
-import type { Sketch } from '../charts/drawing.component.tsx';
+import { blocksSketch, type Sketch } from '../charts/drawing.component.tsx';
 import { lookingWords } from '../charts/messages.ts';
 import { type Chart, dashboardBlock } from './charts.component.ts';
 import type { Board } from './dashboard.queries.ts';
@@ -72,17 +70,6 @@ export function ChartList({ visit, board, charts }: Props): VNode | null {
 export function chartsSketch(charts: readonly Chart[], lang: Lang): Sketch {
   // With its margins and its sources, the file of one chart has about the shape of a slide.
   const width = charts.length === 1 ? 760 : 1280;
-  const { height, shapes } = blockGrid(
-    charts.map((one) => dashboardBlock(one, lang)),
-    width,
-    2,
-    { lang, size: 12 },
-  );
-  const node = (
-    <svg
-      aria-label={dashboardWords.caption[lang]}
-      dangerouslySetInnerHTML={{ __html: shapesMarkup(shapes) }}
-    />
-  );
-  return { width, height: Math.ceil(height), node };
+  const blocks = charts.map((one) => dashboardBlock(one, lang));
+  return blocksSketch(blocks, dashboardWords.caption[lang], lang, { width, perRow: 2 });
 }
