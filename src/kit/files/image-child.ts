@@ -24,6 +24,7 @@ export interface ResizeOptions {
   readonly shown?: ShownPart | undefined;
   /** For an SVG that Totem wrote, with texts: the host may have no font. */
   readonly hasSiteFont?: boolean;
+  readonly findsBreaks?: boolean;
 }
 
 export interface ResizedImage {
@@ -32,6 +33,8 @@ export interface ResizedImage {
   readonly height: number;
   /** Whether it shows nothing on a white ground. Totem's own drawings are not checked. */
   readonly isBlankOnWhite: boolean;
+  /** With `findsBreaks`, the rows at which it can be cut without cutting a text. */
+  readonly breaks?: readonly number[];
 }
 
 export interface ImageJob extends ResizeOptions {
@@ -96,10 +99,21 @@ async function resize(job: ImageJob): Promise<ImageAnswer> {
     const { data, info } = await image.toFormat(format).toBuffer({ resolveWithObject: true });
     const pixels = job.hasSiteFont ? null : await onWhite(sharp(data)).raw().toBuffer();
     const isBlankOnWhite = pixels?.every((value) => value > 245) ?? false;
-    return { bytes: data, width: info.width, height: info.height, isBlankOnWhite };
+    const breaks = job.findsBreaks && { breaks: await breaksOf(data) };
+    return { bytes: data, width: info.width, height: info.height, isBlankOnWhite, ...breaks };
   } catch (error) {
     return String(error).includes('pixel limit') ? 'IMAGE_TOO_BIG' : 'IMAGE_BROKEN';
   }
+}
+
+/** No letter is on a row that looks like those two pixels above and below it. */
+async function breaksOf(bytes: Buffer): Promise<number[]> {
+  const { data, info } = await sharp(bytes).greyscale().raw().toBuffer({ resolveWithObject: true });
+  const row = (y: number): Buffer => data.subarray(y * info.width, (y + 1) * info.width);
+  const areAlike = (one: Buffer, other: Buffer): boolean =>
+    one.every((grey, x) => Math.abs(grey - (other[x] ?? 0)) < 60);
+  const rows = Array.from({ length: info.height }, (_, y) => y).slice(2, -2);
+  return rows.filter((y) => areAlike(row(y), row(y - 2)) && areAlike(row(y), row(y + 2)));
 }
 
 /** What keeps this image from being decoded now. No pixel is read. */

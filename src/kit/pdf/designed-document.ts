@@ -95,6 +95,8 @@ export interface BlockPart {
   readonly hasHeadings?: boolean;
   /** A JPEG of its SVG, which saves a DOCX from making one. */
   readonly bitmap?: ImageFile | undefined;
+  /** The rows of its picture at which a page of a DOCX may end. */
+  readonly breaks?: readonly number[] | undefined;
 }
 
 export type DocumentPart =

@@ -6,7 +6,7 @@ import { chartScale, timelineScale, yearsOf } from '../blocks/charts.ts';
 import { inks, toneColour } from '../blocks/shapes.ts';
 import { blockTable, dotsLegend, itemText, joined, labelled, profileFacts } from '../blocks/text.ts';
 import { type BlockPart, storedPicture } from './designed-document.ts';
-import { pictureParts } from './docx-pictures.ts';
+import { pictureParts, unbrokenHeightMax } from './docx-pictures.ts';
 import { cardMargin, cardTable, layoutTable, rule, writtenTable } from './docx-tables.ts';
 import {
   clean,
@@ -53,7 +53,7 @@ function barLine({ from, to, fill }: Bar, width: number, height: number): Paragr
 
 const cellMargins = { top: 30, bottom: 30, left: 60, right: 60 } as const;
 /** A longer drawing may be split between two pages. */
-const unbrokenRowsMax = 12;
+const unbrokenRowsMax = 7;
 
 function drawingTable(block: Block, writer: Writer): DocxPart[] {
   // Dots are one bar: the count, on the scale of the total.
@@ -144,7 +144,7 @@ function profileTable({ items, isRanked }: BlockOf<'profiles'>, writer: Writer):
       ];
 }
 
-function contentParts({ block, itemNotes = [] }: BlockPart, writer: Writer): DocxPart[] {
+function contentParts({ block, itemNotes = [], breaks }: BlockPart, writer: Writer): DocxPart[] {
   if (block.kind === 'figures') return figureCards(block.items, itemNotes, writer);
   if (block.kind === 'profiles') return profileTable(block, writer);
   if (block.kind === 'table')
@@ -156,11 +156,13 @@ function contentParts({ block, itemNotes = [] }: BlockPart, writer: Writer): Doc
   if (block.kind !== 'picture') return drawingTable(block, writer);
   const picture = storedPicture(block, writer.images);
   const items = picture ? block.items : [...block.items, ...(block.values ?? [])];
+  const heightMax = items.length === 0 && breaks ? 760 : unbrokenHeightMax;
+  // The values come first, so that the title need not stay on the picture's page.
   return [
-    ...(picture ? pictureParts(picture, picture.credit, items.length > 0 ? 320 : 760) : []),
     ...(items.length > 1
       ? drawingTable({ ...block, kind: 'chart', shape: 'bars', items }, writer)
       : figureCards(items, [], writer)),
+    ...(picture ? pictureParts(picture, picture.credit, heightMax, breaks) : []),
   ];
 }
 

@@ -8,23 +8,46 @@ import { printedRow } from './rich-text-blocks.ts';
 const twipsPerMillimetre = 1440 / 25.4;
 const pixelsPerMillimetre = 96 / 25.4;
 
-/** `width` is in pixels. */
-function jpegRun(picture: Picture, width: number): ImageRun {
+/** In pixels, under a third of a page: what does not fit at the foot of a page leaves that much blank. */
+export const unbrokenHeightMax = 270;
+
+/** `width` is in pixels. It shows the picture's rows from `top` to `bottom`. */
+function jpegRun(picture: Picture, width: number, top = 0, bottom = picture.height): ImageRun {
+  const { height } = picture;
   return new ImageRun({
     type: 'jpg',
     data: Buffer.from(pictureFileName(picture)),
-    transformation: { width, height: (width * picture.height) / picture.width },
-    altText: { name: 'Image', description: clean(picture.alt) },
+    transformation: { width, height: (width * (bottom - top)) / picture.width },
+    ...(bottom - top < height && {
+      crop: { top: (100 * top) / height, bottom: 100 - (100 * bottom) / height },
+    }),
+    altText: { name: 'Image', description: top === 0 ? clean(picture.alt) : ' ' },
   });
 }
 
-/** As wide as the text, unless it is smaller or would be higher than `heightMax` pixels. */
-export function pictureParts(picture: Picture, caption: string, heightMax: number): Paragraph[] {
+/**
+ * As wide as the text, unless it is smaller or would be higher than `heightMax` pixels.
+ * A word processor cannot move a picture past the text that follows, so a tall one is set in strips, which end at `breaks`.
+ */
+export function pictureParts(
+  picture: Picture,
+  caption: string,
+  heightMax: number,
+  breaks: readonly number[] = [],
+): Paragraph[] {
   const width = Math.min(picture.width, textWidth / 15, (heightMax * picture.width) / picture.height);
-  return [
-    new Paragraph({ keepNext: true, alignment: 'center', children: [jpegRun(picture, width)] }),
-    paragraph(caption, { alignment: 'center' }, small),
-  ];
+  const rowsMax = (unbrokenHeightMax * picture.width) / width;
+  const strips: Paragraph[] = [];
+  for (let top = 0; top < picture.height;) {
+    const below = picture.height - top > rowsMax + 1 ? breaks.filter((y) => y > top + rowsMax / 4) : [];
+    const bottom = below.findLast((y) => y <= top + 0.75 * rowsMax) ?? below[0] ?? picture.height;
+    const look = bottom < picture.height ? { ...tight, run: { size: 2 } } : { keepNext: true };
+    strips.push(
+      new Paragraph({ ...look, alignment: 'center', children: [jpegRun(picture, width, top, bottom)] }),
+    );
+    top = bottom;
+  }
+  return [...strips, paragraph(caption, { alignment: 'center' }, small)];
 }
 
 /** Pictures side by side are a table without lines, with their captions in a second row. */

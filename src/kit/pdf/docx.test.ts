@@ -28,3 +28,36 @@ test('an English document keeps a French heading or paragraph, marked as French'
     ['Emplois', 'Un territoire qui invente.'],
   );
 });
+
+test('a tall drawing is set in strips of under a third of a page, which end between its lines', async () => {
+  const lines = Array.from(
+    { length: 25 },
+    (_, at) => `<text x="9" y="${40 * at + 28}" font-size="22">Ligne ${at}</text>`,
+  );
+  const svg = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 800 1000" font-family="'Source Sans 3'">${lines.join('')}</svg>`;
+  const block = { kind: 'picture', title: 'Paysage', image: { svg }, alt: 'Des lignes', items: [] } as const;
+  const head = {
+    standard: 'ua-1',
+    lang: 'fr',
+    title: 'Essai',
+    meta: [],
+    footer: '',
+    at: new Date(0),
+  } as const;
+  const bytes = await renderDocx(
+    { ...head, layout: 'designed', blocks: [{ kind: 'block', block }] },
+    { logo: null, above: '', name: 'Totem', address: '', contact: '', footer: '' },
+  );
+  const xml = strFromU8(unzipSync(bytes)['word/document.xml'] ?? assert.fail());
+  const heights = [...xml.matchAll(/<wp:extent cx="\d+" cy="(\d+)"/g)].map((one) => Number(one[1]) / 9525);
+  assert.ok(heights.length > 2 && heights.every((height) => height <= 271), String(heights));
+  assert.equal(Math.round(heights.reduce((sum, height) => sum + height)), 760);
+  const tops = [...xml.matchAll(/<a:srcRect [^>]*\bt="([1-9]\d*)"/g)].map(
+    (one) => (Number(one[1]) / 100) % 40,
+  );
+  assert.equal(tops.length, heights.length - 1);
+  assert.ok(
+    tops.every((top) => top < 14 || top > 30),
+    String(tops),
+  );
+});

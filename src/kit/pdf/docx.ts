@@ -2,7 +2,13 @@ import { sha256 } from '../base/ids.ts';
 import { makeRoomFor } from '../base/job-process.ts';
 import { resizeImage } from '../files/images.ts';
 import type { ImageFile } from '../files/stored-image.ts';
-import { type DesignedDocument, type DocumentPart, isDesigned, pictureFiles } from './designed-document.ts';
+import {
+  type BlockPart,
+  type DesignedDocument,
+  type DocumentPart,
+  isDesigned,
+  pictureFiles,
+} from './designed-document.ts';
 import { pictureMegabytes } from './large-documents.ts';
 import type { Letterhead, PdfDocument } from './pdf-document.ts';
 
@@ -24,22 +30,23 @@ export async function renderDocx(
 /** Puts a JPEG in the place of each SVG, which some word processors do not show. */
 async function withBitmaps(document: DesignedDocument): Promise<DesignedDocument> {
   const images = new Map(document.images);
-  const bitmapOf = async (svg: string): Promise<ImageFile | undefined> => {
+  const bitmapOf = async (svg: string): Promise<{ image?: ImageFile } & Pick<BlockPart, 'breaks'>> => {
     const made = await resizeImage(Buffer.from(svg), {
       width: 1600,
       height: 1600,
       format: 'jpeg',
       hasSiteFont: true,
+      findsBreaks: true,
     });
-    if (!made.ok) return undefined;
-    const { bytes, width, height } = made.value;
+    if (!made.ok) return {};
+    const { bytes, width, height, breaks } = made.value;
     images.set(sha256(bytes), bytes);
-    return { sha256: sha256(bytes), width, height };
+    return { image: { sha256: sha256(bytes), width, height }, breaks };
   };
   const converted = async (part: DocumentPart): Promise<DocumentPart> => {
     if (part.kind !== 'block' || part.block.kind !== 'picture' || !('svg' in part.block.image)) return part;
-    const image = part.bitmap ?? (await bitmapOf(part.block.image.svg));
-    return image ? { ...part, block: { ...part.block, image } } : part;
+    const { image, breaks } = part.bitmap ? { image: part.bitmap } : await bitmapOf(part.block.image.svg);
+    return image ? { ...part, breaks, block: { ...part.block, image } } : part;
   };
   const opening = await Array.fromAsync(document.opening ?? [], converted);
   return { ...document, opening, blocks: await Array.fromAsync(document.blocks, converted), images };
