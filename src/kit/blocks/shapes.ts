@@ -124,6 +124,7 @@ export function linesOf({
   w,
   isBold,
 }: Pick<TextShape, 'text' | 'size' | 'w' | 'isBold'>): string[] {
+  if (!text.includes('\n') && widthOf(text, size, isBold) <= w) return [text.trimEnd()];
   const lines: string[] = [];
   for (const paragraph of text.split('\n')) {
     let line = '';

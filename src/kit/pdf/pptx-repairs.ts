@@ -18,6 +18,15 @@ function withoutFolders(file: Uint8Array): Unzipped {
   return unzipSync(file, { filter: ({ name }) => !name.endsWith('/') });
 }
 
+/** Pictures and workbooks are already compressed. By default, each small part would take a table of up to 2 MB. */
+function zipped(parts: Unzipped): Uint8Array<ArrayBuffer> {
+  const entries = Object.entries(parts).map(([name, bytes]) => [
+    name,
+    [bytes, { level: /\.(?:jpeg|png|xlsx)$/.test(name) ? 0 : 3 }],
+  ]);
+  return zipSync(Object.fromEntries(entries), { mem: 0 });
+}
+
 /** The library writes a slide's notes as one paragraph. */
 function noteParagraphs(xml: string): string {
   const nextParagraph = '</a:t></a:r></a:p><a:p><a:r><a:rPr lang="en-US"/><a:t>';
@@ -102,7 +111,7 @@ function repairedWorkbook(file: Uint8Array): Uint8Array<ArrayBuffer> {
   const parts = withoutFolders(file);
   edit(parts, /tables\/table1\.xml$/, (xml) => xml.replace(/( ref="[\w:]+)'/, '$1'));
   edit(parts, /sheet1\.xml$/, (xml) => xml.replace(/<v>(?:NaN)?<\/v>/g, ''));
-  return zipSync(parts);
+  return zipped(parts);
 }
 
 /** `charts` are in the order in which they were added. */
@@ -126,5 +135,5 @@ export function repairedPptx(file: Uint8Array, charts: readonly ChartGroup[], la
   );
   for (const [name, bytes] of Object.entries(parts))
     if (name.endsWith('.xlsx')) parts[name] = repairedWorkbook(bytes);
-  return zipSync(parts);
+  return zipped(parts);
 }

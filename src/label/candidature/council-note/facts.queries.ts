@@ -10,10 +10,9 @@ import { findBlock } from '../dossier/embeds/resolve.queries.ts';
 import { readWrittenPart } from '../filing/queries.ts';
 import { readSupporters } from '../letters/supporters/queries.ts';
 import type { Supporters } from '../letters/supporters/rules.ts';
-import { readPlan } from '../plan/queries.ts';
 
-/** What a note takes from the dossier and the directory each time that it is read. */
-export interface NoteFacts {
+/** What a note and the talk take from the dossier each time that they are read. */
+export interface DossierFacts {
   readonly candidature: Candidature;
   readonly organiser: string | null;
   /** The call's last day, while the dossier is not filed. */
@@ -21,14 +20,23 @@ export interface NoteFacts {
   readonly draft: Frozen;
   /** It is private: see `councilPlan`. */
   readonly plan: Plan;
-  readonly directory: AnswerBlock | null;
-  readonly champions: AnswerBlock | null;
   /** A note is published with the agenda, so it names only those who agreed to be named. */
   readonly supporters: Supporters;
   readonly at: Date;
 }
 
-export async function readNoteFacts(ctx: Ctx, candidature: Candidature): Promise<NoteFacts> {
+export interface NoteFacts extends DossierFacts {
+  readonly directory: AnswerBlock | null;
+  readonly champions: AnswerBlock | null;
+}
+
+/** The answers lack the blocks that are not `isNeeded`. */
+export async function readDossierFacts(
+  ctx: Ctx,
+  candidature: Candidature,
+  isNeeded?: (blockId: string) => boolean,
+): Promise<DossierFacts> {
+  const { toFreeze, draftPlan: plan } = await readWrittenPart(ctx, candidature, [], isNeeded);
   const external = candidature.isExternal ? await externalCall(ctx, candidature.id) : null;
   const call = external ? candidature.call : await lastEdition(ctx, candidature.call.slug);
   const isDue = candidature.state === 'draft' && !external?.filed_on && candidature.renews === null;
@@ -36,11 +44,17 @@ export async function readNoteFacts(ctx: Ctx, candidature: Candidature): Promise
     candidature,
     closes: isDue ? (call?.closes ?? null) : null,
     organiser: external?.organiser ?? null,
-    draft: frozenPart((await readWrittenPart(ctx, candidature)).toFreeze),
-    plan: await readPlan(ctx, candidature.id),
-    directory: await findBlock(ctx, candidature, [], 'figures'),
-    champions: await findBlock(ctx, candidature, [], championsId),
+    draft: frozenPart(toFreeze),
+    plan,
     supporters: await readSupporters(ctx, candidature.id),
     at: ctx.now(),
+  };
+}
+
+export async function readNoteFacts(ctx: Ctx, candidature: Candidature): Promise<NoteFacts> {
+  return {
+    ...(await readDossierFacts(ctx, candidature)),
+    directory: await findBlock(ctx, candidature, [], 'figures'),
+    champions: await findBlock(ctx, candidature, [], championsId),
   };
 }

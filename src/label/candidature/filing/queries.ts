@@ -23,6 +23,7 @@ import { draftFingerprint, frozenFingerprint } from '../../model/deposit-content
 import type { InstructionTables } from '../../model/examination.tables.ts';
 import { isDeclared } from '../../model/governance.rules.ts';
 import { chosenLabel } from '../../model/label-request.rules.ts';
+import type { Plan } from '../../model/plan.rules.ts';
 import { filedQuestionnaire } from '../../model/questionnaire.rules.ts';
 import { type AnswerBlock, blocksOf, planPrefix, type RichAnswer } from '../../model/rich-answer.rules.ts';
 import { territoryNames } from '../candidatures/corrections.queries.ts';
@@ -107,7 +108,8 @@ export async function readWrittenPart(
   ctx: Ctx,
   candidature: Candidature,
   knownBlocks: readonly AnswerBlock[] = [],
-): Promise<Filing> {
+  isNeeded?: (blockId: string) => boolean,
+): Promise<Filing & { readonly draftPlan: Plan }> {
   const draft = await readDraft(ctx, candidature.id);
   const { chosen, counted } = await chosenFigures(ctx, candidature.id, draft);
   const territory = await findScope(ctx, 'territory', candidature.organisationId);
@@ -116,8 +118,10 @@ export async function readWrittenPart(
   const letters = await lettersToPrint(ctx, candidature.id);
   const governance = (await findGovernance(ctx, candidature.id))?.content ?? null;
   const { slug, version, content } = candidature.call;
-  const answers = await withEmbeds(ctx, candidature, draft.answers, [], knownBlocks);
+  const answers = await withEmbeds(ctx, candidature, draft.answers, [], knownBlocks, isNeeded);
+  const draftPlan = await readPlan(ctx, candidature.id);
   return {
+    draftPlan,
     draft,
     answers,
     signed: letters,
@@ -152,7 +156,7 @@ export async function readWrittenPart(
       questionnaire: draft.questionnaire ? filedQuestionnaire(draft.questionnaire) : null,
       recommendations: await openRecommendations(ctx, candidature.id),
       governance: governance !== null && isDeclared(governance) ? governance : null,
-      plan: filedPlan(await readPlan(ctx, candidature.id)),
+      plan: filedPlan(draftPlan),
       label: chosenLabel(content, candidature.variant),
     },
   };

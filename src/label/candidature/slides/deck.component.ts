@@ -2,7 +2,7 @@ import type { Lang } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { splitSlide } from '#kit/pdf/slide-layout.ts';
 import type { Slide, SlideDeck } from '#kit/pdf/slides.ts';
-import type { NoteFacts } from '../council-note/facts.queries.ts';
+import type { DossierFacts } from '../council-note/facts.queries.ts';
 import type { NoteContent } from '../council-note/rules.ts';
 import { deckWords } from './deck.messages.ts';
 import { isOwn, type StoredTalk, type TalkKeys, withProposals } from './plan.rules.ts';
@@ -64,7 +64,7 @@ function hasWords({ key, planned: { title, notes, en } }: TalkPart): boolean {
 export async function readTalk(
   ctx: Ctx,
   note: NoteContent | null,
-  facts: NoteFacts,
+  facts: DossierFacts,
   colour: string | null,
   lang: Lang = 'fr',
 ): Promise<Talk> {

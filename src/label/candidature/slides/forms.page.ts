@@ -6,7 +6,7 @@ import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Plan } from '../../model/plan.rules.ts';
 import type { Candidature } from '../candidatures/queries.ts';
-import { type NoteFacts, readNoteFacts } from '../council-note/facts.queries.ts';
+import { type DossierFacts, readDossierFacts } from '../council-note/facts.queries.ts';
 import { councilNotes, dossierPledges } from '../council-note/queries.ts';
 import type { NoteContent } from '../council-note/rules.ts';
 import { managedCandidature } from '../dossier/pieces/forms.page.ts';
@@ -14,6 +14,9 @@ import { arrangeSlide } from './actions.ts';
 import { readTalk, type Talk } from './deck.component.ts';
 import { slideRefusals } from './messages.ts';
 import { noCouncil, talkPath, ways } from './plan.rules.ts';
+import { readStoredTalk } from './queries.ts';
+import { sourceKey } from './talk.rules.ts';
+import { dataKey } from './territory.component.ts';
 
 type Audience = NoteContent & { readonly id: string };
 
@@ -34,7 +37,7 @@ export function ownColour({ site: { identity } }: Visit, { organisationId }: Can
 }
 
 /** The councils that have a note or, until one has, the one that the plan asks for money. */
-async function councilsOf({ ctx }: Visit, { candidature, plan }: NoteFacts): Promise<Audience[]> {
+async function councilsOf({ ctx }: Visit, { candidature, plan }: DossierFacts): Promise<Audience[]> {
   const notes = await councilNotes(ctx, candidature.id);
   const council = plan.funding.find((line) => line.funderKind === 'council')?.funder;
   if (notes.length > 0 || council === undefined) return notes;
@@ -42,11 +45,13 @@ async function councilsOf({ ctx }: Visit, { candidature, plan }: NoteFacts): Pro
   return [{ id: 'plan', council, project: '', pledges }];
 }
 
-export async function loadTalk(visit: Visit): Promise<TeamTalk> {
+/** A file does not count the dossier's blocks that no slide shows, so its talk lacks them among the `others`. */
+export async function loadTalk(visit: Visit, use: 'page' | 'file' = 'page'): Promise<TeamTalk> {
   const { ctx, url } = visit;
   const candidature = await managedCandidature(visit);
   if (candidature.standing === 'historical') throw new Stop('NOT_FOUND');
-  const facts = await readNoteFacts(ctx, candidature);
+  const shown = use === 'file' ? (await readStoredTalk(ctx.db, candidature.id)).map(sourceKey) : null;
+  const facts = await readDossierFacts(ctx, candidature, (id) => shown?.includes(dataKey(id)) ?? true);
   const councils = await councilsOf(visit, facts);
   const council = url.searchParams.get('conseil') ?? councils[0]?.id ?? noCouncil;
   const note = council === noCouncil ? null : found(councils.find(({ id }) => id === council));
@@ -67,7 +72,7 @@ export function pathIn({ candidature, councils, council, lang }: TeamTalk, rest 
 }
 
 export const arrangeForm: DeclaredForm<TeamTalk> = fieldForm({
-  load: loadTalk,
+  load: (visit) => loadTalk(visit),
   fields: {
     way: ask
       .hidden()

@@ -14,7 +14,7 @@ import { labelRequestWords } from '../../core/label-request.messages.ts';
 import type { Plan, PlanAction } from '../../model/plan.rules.ts';
 import { planPrefix } from '../../model/rich-answer.rules.ts';
 import type { Candidature } from '../candidatures/queries.ts';
-import type { NoteFacts } from '../council-note/facts.queries.ts';
+import type { DossierFacts } from '../council-note/facts.queries.ts';
 import { councilPlan } from '../council-note/financing.rules.ts';
 import type { NoteContent } from '../council-note/rules.ts';
 import { championsId } from '../dossier/embeds/champions.queries.ts';
@@ -39,7 +39,7 @@ import {
 /** Of the two strengths that are proposed. */
 const strengthMinutes = [2, 1];
 
-function coverProposal(note: NoteContent | null, { candidature, draft }: NoteFacts, lang: Lang): Proposal {
+function coverProposal(note: NoteContent | null, { candidature, draft }: DossierFacts, lang: Lang): Proposal {
   const w = inLang(deckWords, lang);
   const { cover, label } = draft;
   const slide: TalkSlide = {
@@ -66,7 +66,7 @@ function inhabitantsOf(council: string): number | null {
   return everyEpci().find(({ code }) => code === territory.code)?.population ?? null;
 }
 
-function requestOf(note: NoteContent | null, facts: NoteFacts, plan: Plan, lang: Lang): Request {
+function requestOf(note: NoteContent | null, facts: DossierFacts, plan: Plan, lang: Lang): Request {
   const w = inLang(deckWords, lang);
   const { candidature, draft, closes } = facts;
   const closing = closes ? [w.closes(formatPartialDate(closes, lang))] : [];
@@ -85,7 +85,7 @@ function requestOf(note: NoteContent | null, facts: NoteFacts, plan: Plan, lang:
 async function territoryProposals(
   directory: Ctx | null,
   kept: readonly Finding[],
-  { candidature, draft, plan }: NoteFacts,
+  { candidature, draft, plan }: DossierFacts,
   lang: Lang,
 ): Promise<Proposal[]> {
   const answersTo = ({ key }: Finding): PlanAction[] =>
@@ -137,7 +137,7 @@ function withAudiencePlan(proposal: Proposal, plan: Plan, at: Date, lang: Lang):
 export async function readProposals(
   ctx: Ctx,
   note: NoteContent | null,
-  facts: NoteFacts,
+  facts: DossierFacts,
   wanted: readonly string[],
   lang: Lang,
 ): Promise<Proposal[]> {

@@ -93,13 +93,14 @@ export async function countedBlock(
   return block && { ...block, id };
 }
 
-/** Adds `rich` to each text of syntax 2. `previewed` are pictures that the dossier does not have yet. */
+/** Adds `rich` to each text of syntax 2. `previewed` are pictures that the dossier does not have yet. Only the blocks that are `isNeeded` are counted. */
 export async function withEmbeds<Text extends WrittenText>(
   ctx: Ctx,
   dossier: Dossier,
   texts: readonly Text[],
   previewed: readonly AnswerImage[] = [],
   knownBlocks: readonly AnswerBlock[] = [],
+  isNeeded: (blockId: string) => boolean = () => true,
 ): Promise<(Text & { readonly rich?: RichAnswer })[]> {
   if (texts.every(({ syntax }) => syntax !== 2)) return [...texts];
   const assets = await readAssets(ctx, dossier.id);
@@ -111,7 +112,7 @@ export async function withEmbeds<Text extends WrittenText>(
     ...new Set(embedsOf(text).flatMap((one) => (one.kind === kind ? one.id : []))),
   ];
   const blocks = new Map<string, AnswerBlock | null>();
-  for (const id of new Set(texts.flatMap((text) => idsIn(text, 'block'))))
+  for (const id of new Set(texts.flatMap((text) => idsIn(text, 'block')).filter(isNeeded)))
     blocks.set(id, knownBlocks.find((one) => one.id === id) ?? (await findBlock(ctx, dossier, assets, id)));
   return texts.map((one) => {
     if (one.syntax !== 2) return one;
