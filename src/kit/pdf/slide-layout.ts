@@ -5,6 +5,7 @@ import { blockFiles, fittedDrawing, splitBlock } from '../blocks/layout.ts';
 import {
   type Area,
   box,
+  type Drawing,
   type DrawingStyle,
   type Element,
   heightOf,
@@ -82,12 +83,21 @@ function cover(
   return { fill: deep, parts: [part] };
 }
 
+/** A block that fills less than half of its room is set larger. Any that leaves room stands near the middle. */
+function centredDrawing(block: Block, room: Area, style: DrawingStyle): Drawing {
+  const usual = fittedDrawing(block, room, style);
+  if (usual.height > 0.85 * room.h) return usual;
+  const grows = usual.height < 0.5 * room.h && block.kind !== 'figures';
+  const chosen = grows ? { ...style, size: style.size + 4 } : style;
+  const { height } = grows ? fittedDrawing(block, room, chosen) : usual;
+  const spare = 0.4 * Math.max(0, room.h - height);
+  return fittedDrawing(block, { ...room, y: room.y + spare }, chosen);
+}
+
 /** A second block takes up to 38% of the height. */
 function blockParts({ block, second }: SlideOf<'block'>, area: Area, style: DrawingStyle): SlidePart[] {
   const part = (one: Block, room: Area): SlidePart => {
-    const isCentred = one.kind === 'figures' || (one.kind === 'chart' && one.shape === 'dots');
-    const spare = isCentred ? 0.4 * (room.h - fittedDrawing(one, room, style).height) : 0;
-    const { shapes } = fittedDrawing(one, { ...room, y: room.y + spare }, style);
+    const { shapes } = centredDrawing(one, room, style);
     return { kind: one.kind, alt: blockLines(one, style.lang).join('\n'), shapes };
   };
   if (!second) return [part(block, area)];
@@ -100,7 +110,7 @@ function blockParts({ block, second }: SlideOf<'block'>, area: Area, style: Draw
 
 function points(items: readonly string[], area: Area, style: DrawingStyle): SlidePart {
   const rows = items.map((text) => ({ cells: [text] }));
-  const { shapes } = fittedDrawing({ kind: 'table', title: '', head: [], rows }, area, style);
+  const { shapes } = centredDrawing({ kind: 'table', title: '', head: [], rows }, area, style);
   return { kind: 'points', alt: '', shapes: shapes.flatMap((one) => ('shapes' in one ? one.shapes : one)) };
 }
 

@@ -134,17 +134,21 @@ export const deckWords = {
     fr: (name: string) => `Le projet a un lieu\u00a0: ${name}`,
     en: (name: string) => `The project has a building: ${name}`,
   },
+  funders: {
+    fr: (areOthers: boolean) => (areOthers ? 'autres financeurs' : 'financeurs'),
+    en: (areOthers: boolean) => (areOthers ? 'other funders' : 'funders'),
+  },
   perEuro: {
-    fr: (ratio: string, isSure: boolean) =>
-      `Pour 1\u00a0€ de votre collectivité, les autres financeurs ${isSure ? 'apportent' : 'apporteraient'} ${ratio}`,
-    en: (ratio: string, isSure: boolean) =>
-      `For each euro from your council, the other funders ${isSure ? 'bring' : 'would bring'} ${ratio}`,
+    fr: (funders: string, ratio: string, isSure: boolean) =>
+      `Pour 1\u00a0€ de votre collectivité, les ${funders} ${isSure ? 'apportent' : 'apporteraient'} ${ratio}`,
+    en: (funders: string, ratio: string, isSure: boolean) =>
+      `For each euro from your council, the ${funders} ${isSure ? 'bring' : 'would bring'} ${ratio}`,
   },
   fundersBring: {
-    fr: (total: string, isSure: boolean, areOthers: boolean) =>
-      `Les ${areOthers ? 'autres ' : ''}financeurs ${isSure ? 'apportent' : 'apporteraient'} ${total}`,
-    en: (total: string, isSure: boolean, areOthers: boolean) =>
-      `The ${areOthers ? 'other ' : ''}funders ${isSure ? 'bring' : 'would bring'} ${total}`,
+    fr: (funders: string, total: string, isSure: boolean) =>
+      `Les ${funders} ${isSure ? 'apportent' : 'apporteraient'} ${total}`,
+    en: (funders: string, total: string, isSure: boolean) =>
+      `The ${funders} ${isSure ? 'bring' : 'would bring'} ${total}`,
   },
   secured: {
     fr: (total: string) => `Déjà promis ou voté\u00a0: ${total}`,

@@ -25,6 +25,10 @@ export const slideWords = {
   language: { fr: 'Diapositives\u00a0:', en: 'Slides:' },
   french: { fr: 'En français', en: 'In French' },
   english: { fr: 'En anglais', en: 'In English' },
+  staysFrench: {
+    fr: 'Totem ne traduit pas ce que vous avez saisi\u00a0: l’ambition, les actions, les cibles et vos propres diapositives restent en français. Cliquez sur «\u00a0Modifier\u00a0» pour écrire en anglais un titre, des notes ou l’une de vos diapositives. Les autres textes se corrigent dans le fichier PowerPoint.',
+    en: 'Totem does not translate what you typed: the ambition, the actions, the targets and your own slides stay in French. Press “Edit” to write a title, notes or one of your own slides in English. Correct the other texts in the PowerPoint file.',
+  },
   whoReads: {
     fr: 'Seul le fichier PowerPoint contient les notes\u00a0: ni le PDF, ni les diapositives envoyées à un conseil. Devant un conseil, dont la séance est publique, un financeur qui n’a pas promis n’est nommé que si le plan le permet.',
     en: 'Only the PowerPoint file has the notes: the PDF and the slides sent to a council do not. A council meets in public, so its slides name a funder who has not pledged only if the plan allows it.',

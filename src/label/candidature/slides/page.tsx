@@ -235,6 +235,7 @@ export async function drawTalk(visit: Visit, talk: TeamTalk): Promise<Response> 
     body: (
       <>
         <Versions visit={visit} talk={talk} />
+        {talk.lang === 'en' && <Notice kind="info" text={w.staysFrench} />}
         <Missing visit={visit} talk={talk} />
         {cards(parts.filter((part) => part.minutes > 0))}
         {forQuestions.length > 0 && (
@@ -255,7 +256,7 @@ export const showTalk: Screen = async (visit) => drawTalk(visit, await loadTalk(
 
 export function downloadTalk(format: 'pdf' | 'pptx'): Screen {
   return async (visit) => {
-    const talk = await loadTalk(visit);
+    const talk = await loadTalk(visit, 'file');
     const { files, now } = visit.ctx;
     const notes = talk.parts.flatMap((part) => part.slides.map(() => part.notes));
     const file = await (format === 'pdf'

@@ -15,6 +15,7 @@ const targetsMax = 4;
 const spokenMax = 4;
 /** The characters that a title gives to its targets, beyond the first. */
 const aimsLengthMax = 80;
+const namesLengthMax = 45;
 
 /** « de 82 à 120 start-up ; 5 actions, de 2027 à 2029 ». */
 export function spokenItems(items: readonly Item[], lang: Lang): string {
@@ -132,20 +133,32 @@ function gapText(plan: Plan, lang: Lang): string | null {
   return (gap.amount ?? 0) > 0 ? deckWords.gap[lang](valueText(gap, lang)) : null;
 }
 
+/** « (Région, Banque…) »: the largest of those who have promised, as many as a title has room for. */
+function securedNames(lines: readonly FundingLine[]): string {
+  const all = [...Map.groupBy(lines, (line) => line.funder)];
+  const names = all
+    .filter(([name, own]) => name !== '' && own.some(isSecured))
+    .toSorted(([, one], [, other]) => (cashOf(other).amount ?? 0) - (cashOf(one).amount ?? 0))
+    .map(([name]) => name);
+  const shown = names.filter((_, at) => names.slice(0, at + 1).join(', ').length <= namesLengthMax);
+  return shown.length > 0 ? ` (${shown.join(', ')}${shown.length < all.length ? '…' : ''})` : '';
+}
+
 /** A council learns what the others bring, and a jury what is secured. */
 function fundersTitle(plan: Plan, lang: Lang, isForCouncil: boolean): string | undefined {
   const w = inLang(deckWords, lang);
   const { othersPerEuro, areOthersSecured, securedShare } = planSums(plan);
-  const cents = Math.round(100 * (othersPerEuro ?? 0));
-  if (isForCouncil && cents > 0)
-    return w.perEuro(valueText(exactValue(cents, 'cents'), lang, 'full'), areOthersSecured);
-  if (!isForCouncil && securedShare)
-    return planBlockWords.securedShare[lang](valueText(exactValue(securedShare, 'share'), lang));
   const cash = plan.funding.filter((line) => line.kind === 'cash');
   const lines = cash.filter((line) => !isForCouncil || line.funderKind !== 'council');
+  const funders = w.funders(lines.length < cash.length) + securedNames(lines);
+  const cents = Math.round(100 * (othersPerEuro ?? 0));
+  if (isForCouncil && cents > 0)
+    return w.perEuro(funders, valueText(exactValue(cents, 'cents'), lang, 'full'), areOthersSecured);
+  if (!isForCouncil && securedShare)
+    return planBlockWords.securedShare[lang](valueText(exactValue(securedShare, 'share'), lang));
   const total = cashOf(lines);
   if (!total.amount) return undefined;
-  return w.fundersBring(valueText(total, lang), lines.every(isSecured), lines.length < cash.length);
+  return w.fundersBring(funders, valueText(total, lang), lines.every(isSecured));
 }
 
 /** Commitments without an action are not yet a financing plan. */

@@ -47,7 +47,7 @@ test('the titles say what is asked, what it costs, who else pays and what will e
     'Le plan compte 5 actions, dont 4 commencent en 2027',
     'L’équipe compte 3 postes, dont 1 à pourvoir',
     'La Halle des Cimes (2 500 m²) ouvre en juin 2028',
-    'Pour 1 € de votre collectivité, les autres financeurs apporteraient 2,53 €',
+    'Pour 1 € de votre collectivité, les autres financeurs (Entreprises partenaires, La Région…) apporteraient 2,53 €',
     'Il est proposé à l’assemblée de soutenir la candidature, et de s’engager',
     'L’argent public (2,1 M€) irait à un plan de 5 actions',
     'Le budget complet : 3,3 M€',
@@ -88,7 +88,11 @@ test('a pledge without a figure gives a floor and no ratio', () => {
     titlesOf(talk)[0],
     'Nous vous demandons au moins 900 k€ et un apport en nature, pour un projet de 3,3 M€',
   );
-  assert.ok(titlesOf(talk).includes('Les autres financeurs apporteraient 2,28 M€'));
+  assert.ok(
+    titlesOf(talk).includes(
+      'Les autres financeurs (Entreprises partenaires, La Région…) apporteraient 2,28 M€',
+    ),
+  );
   assert.doesNotMatch(JSON.stringify(talk), /%|habitant|Pour 1/);
   const part = partOf({ key: 'opening', title: 'Un effort mesuré' }, talk, 'fr');
   assert.match(part.slide.block.caveat, /ne sont pas connus/);

@@ -134,7 +134,7 @@ story(
     assert.ok(lines.every((line) => printed.includes(line)));
     assert.match(printed, /Il est proposé.*Presque bouclé.{0,200}En nature, à part/s);
 
-    const english = await lead.follow(page, w.english);
+    const english = (await lead.follow(page.lacks(w.staysFrench), w.english)).shows(w.staysFrench);
     assert.match(titlesOn(english)[1], /^We ask you for /);
     const edit = english.root.querySelector('a[href*="cle=own-"]')?.getAttribute('href') ?? '';
     const translated = await lead.send((await lead.get(edit)).form(w.save), { title: 'Halls' });
