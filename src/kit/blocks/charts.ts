@@ -196,6 +196,7 @@ function parts(chart: Chart, area: Area, { lang, size, highlight }: DrawingStyle
     const colour = item.isMissing ? inks.alert : inks.text;
     const text = written(words, { x: cell.x + 1.2 * size, y: cell.y, w: cell.w - 1.6 * size }, size, {
       colour,
+      valign: 'top',
     });
     const swatch = { x: cell.x, y: cell.y + 0.2 * size, w: 0.8 * size, h: 0.8 * size };
     return { height: text.h, shapes: [box(swatch, item.colour, 0, item.isMissing), text] };

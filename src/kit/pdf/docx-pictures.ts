@@ -41,7 +41,9 @@ export function pictureParts(
   for (let top = 0; top < picture.height;) {
     const below = picture.height - top > rowsMax + 1 ? breaks.filter((y) => y > top + rowsMax / 4) : [];
     const bottom = below.findLast((y) => y <= top + 0.75 * rowsMax) ?? below[0] ?? picture.height;
-    const look = bottom < picture.height ? { ...tight, run: { size: 2 } } : { keepNext: true };
+    const isLast = bottom === picture.height;
+    const spacing = { before: top === 0 ? 120 : 0, after: isLast ? 120 : 0 };
+    const look = { spacing, keepNext: isLast, run: { size: 2 } };
     strips.push(
       new Paragraph({ ...look, alignment: 'center', children: [jpegRun(picture, width, top, bottom)] }),
     );

@@ -45,7 +45,9 @@ async function withBitmaps(document: DesignedDocument): Promise<DesignedDocument
   };
   const converted = async (part: DocumentPart): Promise<DocumentPart> => {
     if (part.kind !== 'block' || part.block.kind !== 'picture' || !('svg' in part.block.image)) return part;
-    const { image, breaks } = part.bitmap ? { image: part.bitmap } : await bitmapOf(part.block.image.svg);
+    const { image, breaks } = part.bitmap
+      ? { image: part.bitmap, breaks: undefined }
+      : await bitmapOf(part.block.image.svg);
     return image ? { ...part, breaks, block: { ...part.block, image } } : part;
   };
   const opening = await Array.fromAsync(document.opening ?? [], converted);
