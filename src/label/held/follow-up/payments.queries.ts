@@ -4,7 +4,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { readReceipts } from '../../candidature/plan/news.queries.ts';
 import { isPaidInFull } from '../../model/progress.rules.ts';
 
-/** Those of these pledges that a plan's follow-up has received in full, each with the last year in which something came. */
+/** Those of these pledges that a plan with published progress has received in full, each with the last year in which something came. */
 export async function paidPledges(
   ctx: Pick<Ctx, 'db'>,
   pledges: ReadonlyMap<string, number>,
@@ -12,7 +12,10 @@ export async function paidPledges(
   const paid = new Map<string, string>();
   if (pledges.size === 0) return paid;
   const { rows } = await sql<{ id: string }>`select distinct candidature_id as id from label.plan_news
-    where kind = 'funding' and subject_id = any(${[...pledges.keys()]}::uuid[])`.execute(ctx.db);
+    join label.plan using (candidature_id)
+    where is_progress_public and kind = 'funding' and subject_id = any(${[...pledges.keys()]}::uuid[])`.execute(
+    ctx.db,
+  );
   for (const candidature of rows)
     for (const [id, receipts] of await readReceipts(ctx, candidature.id)) {
       const years = [...receipts.byYear].flatMap(([year, cents]) => ((cents ?? 0) > 0 ? year : []));

@@ -43,8 +43,8 @@ export const projectWords = {
   title: { fr: 'Notre projet', en: 'Our project' },
   takeStock: { fr: 'Faire le point', en: 'Take stock' },
   stockLead: {
-    fr: 'Les montants sont les totaux de l’année. Une action laissée telle quelle n’a pas de nouvelles ce jour. Un engagement publié est affiché comme tenu dès que tout son montant est reçu.',
-    en: 'Amounts are the totals of the year. An action that you leave as it is gets no news today. A published commitment shows as kept once its whole amount is received.',
+    fr: 'Les montants sont les totaux de l’année. Une action laissée telle quelle n’a pas de nouvelles ce jour.',
+    en: 'Amounts are the totals of the year. An action that you leave as it is gets no news today.',
   },
   save: { fr: 'Enregistrer', en: 'Save' },
   correct: { fr: 'Corriger', en: 'Correct' },

@@ -100,7 +100,7 @@ onPeople('only accepted news count, and a delivery gives a line its whole amount
   );
 });
 
-onPeople('a commitment is kept on every public page while its whole amount is received', async (world) => {
+onPeople('published progress shows a commitment as kept while it is paid in full', async (world) => {
   const life = await labelWithPlan(world);
   await life.take(moves.publishCommitments);
   await life.on('2028-01-05');
@@ -117,6 +117,9 @@ onPeople('a commitment is kept on every public page while its whole amount is re
       /data-state="kept"/.test(await read(`/engagements/${id}`, '.commitment')),
     ];
   };
+  await takeStock(lead, { [`received-${id}`]: '700000' });
+  assert.deepEqual(await keptOn(), [true, false, false, false]);
+  await lead.send((await lead.get(publicationPath('essai'))).form(w.save), { isPublic: true });
   for (const [euros, isKept] of [
     ['699999', false],
     ['700000', true],

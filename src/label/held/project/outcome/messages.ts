@@ -30,7 +30,7 @@ export const outcomeWords = {
     en: 'Publish the progress in the programme’s results',
   },
   sharingHint: {
-    fr: 'Une fois publiés, les titres, dates, états et dépenses des actions, les cibles chiffrées, leurs résultats et les montants reçus sont publics, et tenus à jour. Vos textes et les noms des financeurs n’y figurent pas. Si le programme a son propre site, sa direction ne voit que ce que vous publiez.',
-    en: 'Once published, the actions’ titles, dates, statuses and spending, the numerical targets, their results and the amounts received are public, and kept up to date. Your texts and the funders’ names are left out. If the programme has its own site, its office sees only what you publish.',
+    fr: 'Une fois publiés, les titres, dates, états et dépenses des actions, les cibles chiffrées, leurs résultats et les montants reçus sont publics, et tenus à jour. Vos textes et les noms des financeurs n’y figurent pas, mais un engagement publié est affiché comme tenu dès que tout son montant est reçu. Si le programme a son propre site, sa direction ne voit que ce que vous publiez.',
+    en: 'Once published, the actions’ titles, dates, statuses and spending, the numerical targets, their results and the amounts received are public, and kept up to date. Your texts and the funders’ names are left out, but a published commitment shows as kept once its whole amount is received. If the programme has its own site, its office sees only what you publish.',
   },
 } as const;
