@@ -8,19 +8,14 @@ import { applicationPath, storyPath } from '#app/example-story/rules.ts';
 interface Picture {
   readonly file: string;
   readonly height: number;
-  /** A public page, instead of the one on the screen. */
-  readonly path?: string;
 }
 
 /** By the screen after which each is taken. */
-const pictures: Readonly<Record<string, readonly Picture[]>> = {
-  home: [
-    { file: 'territory.jpg', height: 900, path: '/en/territoire' },
-    { file: 'landscape.png', height: 900, path: '/en/acteurs/paysage' },
-  ],
-  talk: [{ file: 'talk.png', height: 1000 }],
-  'vote-done': [{ file: 'vote.png', height: 1080 }],
-  'payment-done': [{ file: 'fund.png', height: 800 }],
+const pictures: Readonly<Record<string, Picture>> = {
+  budget: { file: 'plan.png', height: 1300 },
+  'budget-done': { file: 'talk.png', height: 1460 },
+  'vote-done': { file: 'vote.png', height: 1080 },
+  'followUp-done': { file: 'year-later.png', height: 1000 },
 };
 
 const withoutBar = '.story-bar { display: none !important }';
@@ -64,18 +59,13 @@ async function takeBallotPicture(current: Page, folder: string): Promise<void> {
 
 export async function takeReadmePicture(current: Page, screen: string, folder: string): Promise<void> {
   if (screen === 'dossier-done') await takeDossierPicture(current, folder);
-  if (screen === 'talk') await takeBallotPicture(current, folder);
-  for (const { file, height, path } of pictures[screen] ?? []) {
-    const context = current.context();
-    const visitor = path ? await context.browser()?.newContext({ locale: 'en' }) : null;
-    const page = await (visitor ?? context).newPage();
-    await page.setViewportSize({ width: 1280, height });
-    await page.goto(new URL(path ?? '', current.url()).href);
-    const image = sharp(await page.screenshot({ style: withoutBar }));
-    const encoded = file.endsWith('.jpg')
-      ? image.jpeg({ quality: 80, mozjpeg: true })
-      : image.png({ palette: true });
-    await encoded.toFile(join(folder, file));
-    await (visitor ?? page).close();
-  }
+  if (screen === 'support-done') await takeBallotPicture(current, folder);
+  const picture = pictures[screen];
+  if (!picture) return;
+  const page = await current.context().newPage();
+  await page.setViewportSize({ width: 1440, height: picture.height });
+  await page.goto(current.url());
+  const image = sharp(await page.screenshot({ style: withoutBar }));
+  await image.png({ palette: true }).toFile(join(folder, picture.file));
+  await page.close();
 }

@@ -10,7 +10,7 @@ import { launchChromium } from '../test/browser/chromium.ts';
 import {
   fillStoryForm,
   openNextAction,
-  openStoryTable,
+  seeOpening,
   seeResult,
   seeSequel,
   storyButtons,
@@ -68,8 +68,8 @@ async function play(who: Walker, home: string): Promise<Screen[]> {
     await page.locator('[data-story-link]').click();
     await page.locator('.story-steps').waitFor();
   });
-  await reach('table', () => openStoryTable(who));
   for (const key of storyButtons) {
+    if (actionWords[key].opening) await reach(`${key}-opening`, () => seeOpening(who, key));
     const fill = fillStoryForm[key];
     if (fill) await reach(key, () => openNextAction(who, key));
     await reach(`${key}-done`, async () => {

@@ -27,4 +27,4 @@ export { leadingCompanies, networkCompanies } from './other-sites/queries.ts';
 export type { NetworkCompany } from './other-sites/rules.ts';
 export { ruleSetsUsing } from './rule-sets/queries.ts';
 export { readChampions, readShowcase } from './showcase/queries.ts';
-export { type Champion, isFictitiousName, shortened, withoutFictitiousMark } from './showcase/rules.ts';
+export { type Champion, shortened } from './showcase/rules.ts';

@@ -1,6 +1,6 @@
 // The example's story as a visitor plays it, in either language.
 import { actionWords } from '#app/example-story/messages.ts';
-import { type ActionKey, tablePath } from '#app/example-story/rules.ts';
+import type { ActionKey } from '#app/example-story/rules.ts';
 import type { Walker } from './walk.ts';
 
 function press({ page }: Walker, selector: string): Promise<void> {
@@ -19,30 +19,37 @@ async function submit(
 /** The team's own forms. Any other action is one click. */
 export const fillStoryForm: Readonly<Partial<Record<ActionKey, (who: Walker) => Promise<void>>>> = {
   finding: (who) => press(who, '[aria-labelledby=proposes] button'),
+  async budget({ page }) {
+    const cell = await page.locator('[data-story-jump]').getAttribute('href');
+    await page.locator(`[id="${cell?.slice(1)}"]`).fill('370 000');
+    await page.locator('.story-bar a.button').click();
+  },
   async dossier(who) {
     await who.fills({ text: 'Camille Roux, qui a fondé deux entreprises.' });
     await press(who, 'button[value=next]');
   },
   filing: (who) => submit(who, 'attests', { attests: true }),
-  abroad: (who) => submit(who, 'actor-ardoisia-fictive', { 'actor-ardoisia-fictive': true }),
 };
 
 /** The buttons, in order. That of `score` also takes the decision. */
 export const storyButtons = [
   'finding',
-  'dossier',
+  'budget',
   'support',
   'vote',
+  'dossier',
   'filing',
   'score',
-  'payment',
-  'abroad',
+  'followUp',
 ] as const satisfies readonly ActionKey[];
 
-export async function openStoryTable({ page }: Walker): Promise<void> {
-  await page.locator('[data-story-next=finding] button').click();
-  await page.waitForURL((url) => url.pathname.endsWith(tablePath));
-  await page.locator('.story-bar').waitFor();
+/** Opens the page that comes before the action's form, if it has one. */
+export async function seeOpening({ page }: Walker, key: ActionKey): Promise<void> {
+  const { opening } = actionWords[key];
+  if (!opening) return;
+  await page.locator(`[data-story-next=${key}] button`).click();
+  await page.waitForURL((url) => url.pathname.endsWith(opening.path));
+  await page.locator(`.story-bar [data-story-next=${key}]:not(:has([name=open]))`).waitFor();
 }
 
 /** Presses the story's one button, and waits for the team's form if it opens one. */

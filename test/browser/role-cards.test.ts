@@ -14,7 +14,7 @@ import { axeViolations, closeWindows, launchChromium } from './chromium.ts';
 import {
   fillStoryForm,
   openNextAction,
-  openStoryTable,
+  seeOpening,
   seeResult,
   seeSequel,
   storyButtons,
@@ -263,10 +263,10 @@ test('the story is played from the home page on a phone: in order, out of order 
     page.request.post('/parcours', { form: { step }, headers: { origin: world.url }, maxRedirects: 0 });
   await who.opens('/');
   await page.locator('[data-story-link]').click();
-  await openStoryTable(who);
   for (const [index, key] of storyButtons.entries()) {
     const later = storyButtons[index + 1];
     if (later) assert.equal((await post(later)).status(), 409, `${later} before ${key}`);
+    await seeOpening(who, key);
     const said = key === 'dossier' ? await page.evaluateHandle(recordAnnouncements) : null;
     await openNextAction(who, key);
     if (said) {

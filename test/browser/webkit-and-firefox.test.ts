@@ -187,7 +187,13 @@ const storyForms: Readonly<Record<string, (user: User) => Promise<void>>> = {
     await user.clicks('main button[value=next]');
   },
   'form filing': (user) => tickAndSubmit(user, 'attests'),
-  'form abroad': (user) => tickAndSubmit(user, 'actor-ardoisia-fictive'),
+  async 'form budget'(user) {
+    const cell = `document.getElementById(document.querySelector('[data-story-jump]').hash.slice(1))`;
+    await user.window.evaluate(
+      `${cell}.value = '370 000', ${cell}.dispatchEvent(new Event('change', { bubbles: true }))`,
+    );
+    await user.clicks('.story-bar a.button');
+  },
 };
 
 async function followStory(user: User): Promise<void> {

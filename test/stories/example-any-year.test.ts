@@ -2,9 +2,10 @@
 import assert from 'node:assert/strict';
 import { loadExample } from '#app/example.ts';
 import { loadExampleYear } from '#app/example-year/example.ts';
-import { isFictitiousName, listCohorts } from '#champions/public.ts';
+import { listCohorts } from '#champions/public.ts';
 import { readShowcase } from '#champions/showcase/queries.ts';
 import { verifyAll } from '#journal/public.ts';
+import { isFictitiousName } from '#kit/base/fictitious.ts';
 import { grantedLabels, labelsOn, publicCommitments } from '#label/public.ts';
 import { networkProgress, readNetwork } from '#network/public.ts';
 import { findScopeBySlug } from '#people/public.ts';
@@ -42,8 +43,7 @@ async function assertChampions(world: World, day: string, lastYear: number): Pro
   assert.equal(report.year, lastYear);
   assert.equal(championsOf(report.content).length, champions.length);
   assert.ok(entriesOf(report.content).some((one) => one.key === 'round'));
-  for (const path of ['/', `/rapports-annuels/${lastYear}`])
-    assert.match((await world.visitor().get(path)).text, /182\sM\s?€/);
+  assert.match((await world.visitor().get(`/rapports-annuels/${lastYear}`)).text, /182\sM\s?€/);
 }
 
 async function assertNetwork(world: World, lastYear: number): Promise<void> {

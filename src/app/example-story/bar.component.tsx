@@ -9,16 +9,16 @@ import { actionWords, steps, storyWords } from './messages.ts';
 import { hasStory, isStoryBegun, readProgress } from './progress.queries.ts';
 import {
   actions,
-  applicationPath,
   applicationSlug,
   mandateOf,
   nextAction,
   type Progress,
+  projectPath,
   type StoryAction,
   storyPath,
-  tablePath,
+  talkIn,
+  talkPath,
   teamPaths,
-  threadPath,
 } from './rules.ts';
 
 interface Props {
@@ -44,14 +44,11 @@ async function frameOf(visit: Visit): Promise<SiteFrame['story']> {
   return { path: storyPath, bar: <Shown visit={visit} progress={progress} /> };
 }
 
-/** Once the story is complete, only its last pages have it. Once it is stopped, only the application's do. */
+/** Once the story is complete, only its last page has it. Once it is stopped, only the application's do. */
 function isBarShown({ path }: Visit, progress: Progress): boolean {
   if (path === storyPath) return false;
   if (progress.isStopped) return path.includes(applicationSlug);
-  if (nextAction(progress)) return true;
-  const { outcome } = progress.states.abroad;
-  const last = typeof outcome === 'object' ? outcome?.path : null;
-  return [last, threadPath, `${applicationPath}/suivi`].includes(path);
+  return nextAction(progress) !== null || path === projectPath;
 }
 
 function isLead({ viewer }: Visit): boolean {
@@ -82,25 +79,37 @@ function Bar({ visit, progress }: Props): VNode {
   const next = nextAction(progress);
   if (next && isAtForm(visit, progress, next))
     return <FormBar visit={visit} progress={progress} action={next} />;
-  const last = actions[(next ? actions.indexOf(next) : actions.length) - 1];
+  const last = actions
+    .slice(0, next ? actions.indexOf(next) : undefined)
+    .findLast(({ key }) => progress.states[key].outcome !== 'skipped');
   const outcome = last && progress.states[last.key].outcome;
   const isAfterForm = confirmationOf(visit) !== null;
   const result = last && outcome && outcome !== 'skipped' ? outcome : null;
   // The team's form leads to a working page, and the step ends on the page that readers get.
   const isAfterOwnForm = isAfterForm && last?.player === 'territory-lead' && isLead(visit);
-  const isAtResult = path === result?.path && (result.reader !== undefined || !isAfterOwnForm);
+  const isAtResult =
+    path === result?.path.split('?')[0] &&
+    result !== null &&
+    (result.reader !== undefined || !isAfterOwnForm);
   const sequel = last && result ? actionWords[last.key].sequel : undefined;
   const isAtSequel = sequel && path === teamPaths.get(sequel.open);
   const shown = last && result && (isAtResult || isAtSequel || isAfterOwnForm) ? last : null;
   const step = (shown ?? next)?.step ?? steps.length;
+  const opening = next ? actionWords[next.key].opening : undefined;
+  const summary = next ? steps[step - 1]?.summary : storyWords.finished;
   const elsewhere =
-    path === tablePath && step === 1 ? w.table : next ? steps[step - 1]?.summary[lang] : w.finished;
+    next && path === opening?.path ? opening.text(progress.states[next.key].numbers ?? []) : summary;
   const words = shown && actionWords[shown.key];
   const said = isAtResult ? words?.outcome(result?.numbers ?? []) : isAtSequel ? sequel.text : words?.saved;
   return (
-    <aside class="story-bar" aria-label={w.bar} data-after-form={isAfterForm || undefined}>
+    <aside class="story-bar" aria-label={w.bar} data-sticky={isAfterForm || path === talkPath || undefined}>
       <p data-story-done={shown?.key} data-announced={shown ? '' : undefined}>
-        <a href={visit.href(storyPath)}>{w.step(step)}</a> {said?.[lang] ?? elsewhere}{' '}
+        <a href={visit.href(storyPath)}>{w.step(step)}</a> {(said ?? elsewhere)?.[lang]}{' '}
+        {path === talkPath && (
+          <a href="#diapositive-plan-funders" data-turbo="false">
+            {w.toSlide}
+          </a>
+        )}
         {isAtResult && words?.link && (
           <a href={visit.href(words.link.path)} data-turbo="false">
             {words.link[lang]}
@@ -122,15 +131,22 @@ function Bar({ visit, progress }: Props): VNode {
 
 function FormBar({ visit, progress, action }: Props & { readonly action: StoryAction }): VNode {
   const w = inLang(storyWords, visit.lang);
+  const { anchor, numbers = [] } = progress.states[action.key];
   return (
-    <aside class="story-bar" aria-label={w.bar} data-story-form={action.key}>
+    <aside class="story-bar" aria-label={w.bar} data-story-form={action.key} data-sticky>
       <p data-announced>
         <a href={visit.href(storyPath)}>{w.step(action.step)}</a>{' '}
-        <strong>{actionWords[action.key].instruction?.[visit.lang]}</strong>
+        <strong>{actionWords[action.key].instruction?.(numbers)[visit.lang]}</strong>
       </p>
-      <a href={`#${progress.states[action.key].anchor}`} data-turbo="false" data-story-jump>
+      <a href={`#${anchor}`} data-turbo="false" data-story-jump>
         {w.toForm}
       </a>
+      {/* A cell is saved without a new page, and a link waits until it is. */}
+      {action.key === 'budget' && (
+        <a class="button" href={visit.href(talkIn(visit.lang))}>
+          {actionWords.budget.see[visit.lang]}
+        </a>
+      )}
     </aside>
   );
 }

@@ -3,9 +3,8 @@ import type { VNode } from 'preact';
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { ProgressField } from '#kit/jobs/progress-page.tsx';
-import { dossierNavWords } from '#label/core/dossier.messages.ts';
 import { actionWords, storyWords } from './messages.ts';
-import { applicationPath, type StoryAction, storyPath, tablePath, threadPath } from './rules.ts';
+import { type StoryAction, storyPath } from './rules.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -16,14 +15,14 @@ interface Props {
 }
 
 export function ActionButton({ visit, action: { key, player }, isDone, kind }: Props): VNode {
-  const startsAtTable = key === 'finding' && !isDone && visit.path !== tablePath;
-  const { button, see } = actionWords[key];
-  const label = startsAtTable ? storyWords.toTable : isDone ? see : button;
+  const { button, see, opening } = actionWords[key];
+  const first = !isDone && visit.path !== opening?.path ? opening : undefined;
+  const label = first?.label ?? (isDone ? see : button);
   return (
     <form method="post" action={visit.href(storyPath)} data-story-next={isDone ? undefined : key}>
       <ProgressField />
       <input type="hidden" name="step" value={key} />
-      {startsAtTable && <input type="hidden" name="open" value="table" />}
+      {first && <input type="hidden" name="open" value="opening" />}
       {(isDone || player !== 'territory-lead') && <input type="hidden" name="open" value="result" />}
       <button
         type="submit"
@@ -51,14 +50,9 @@ export function PageButton({ visit, open, label }: { visit: Visit; open: string;
 
 export function EndLinks({ visit }: Pick<Props, 'visit'>): VNode {
   const w = inLang(storyWords, visit.lang);
-  const isAtThread = visit.path === threadPath;
-  const [open, label] = isAtThread ? ['import', storyWords.ownFile] : ['thread', dossierNavWords.thread];
   return (
     <div class="row" data-story-end>
-      <PageButton visit={visit} open={open} label={label} />
-      {[threadPath, storyPath].includes(visit.path) && (
-        <a href={visit.href(`${applicationPath}/suivi`)}>{w.localTeam}</a>
-      )}
+      <PageButton visit={visit} open="import" label={storyWords.ownFile} />
       <a href={visit.href('/entrer-comme')}>{w.otherRoles}</a>
     </div>
   );

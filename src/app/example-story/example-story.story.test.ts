@@ -7,13 +7,16 @@ import { verifyAll } from '#journal/public.ts';
 import { record } from '#journal/record.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
-import { civilDay } from '#kit/dates/instant.ts';
+import { allFictitious } from '#kit/ui/fictitious-name.tsx';
 import { findAnswer } from '#label/candidature/dossier/draft.queries.ts';
 import { filingWords } from '#label/candidature/filing/messages.ts';
+import { readPlan } from '#label/candidature/plan/queries.ts';
+import { planSums } from '#label/candidature/plan/sums.rules.ts';
 import { dossierWords } from '#label/core/dossier.messages.ts';
 import { readDossierContent } from '#label/example/dossier.example.ts';
-import { publicCommitments } from '#label/public.ts';
-import { measureNames } from '#network/model/messages.ts';
+import { readExamplePlan } from '#label/example/plan.example.ts';
+import { readPlanProgress } from '#label/held/project/queries.ts';
+import { progressSums } from '#label/held/project/sums.rules.ts';
 import { storySubject } from '#people/public.ts';
 import { threadWords } from '#proof/thread/messages.ts';
 import { programmeFileShape } from '#results/core/file.rules.ts';
@@ -24,7 +27,7 @@ import { type SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, story, type World } from '../../../test/harness/world.ts';
 import { loadExampleYear } from '../example-year/example.ts';
 import { signedBy, viewerOf } from '../example-year/year.ts';
-import { opinionWords, storyWords } from './messages.ts';
+import { opinionWords, recap, storyWords } from './messages.ts';
 import { decisionReasons, opinionText } from './opinion.rules.ts';
 import { adoptedResolution } from './progress.queries.ts';
 import {
@@ -32,10 +35,11 @@ import {
   applicationId,
   applicationPath,
   applicationSlug,
-  fundPath,
   mandateOf,
+  projectPath,
   storyPath,
   tablePath,
+  talkPath,
 } from './rules.ts';
 
 type Answers = Readonly<Record<string, string>>;
@@ -48,6 +52,9 @@ function submit(who: Visitor, page: SeenPage, field: string, answers: Answers = 
   );
   const values = [
     ...inputs.map((one) => [one.getAttribute('name'), one.getAttribute('value') ?? '']),
+    ...form
+      .querySelectorAll('option[selected]')
+      .map((one) => [one.closest('select')?.getAttribute('name'), one.getAttribute('value')]),
     ...form.querySelectorAll('textarea').map((one) => [one.getAttribute('name'), one.text]),
   ];
   return who.post(form.getAttribute('action') ?? page.path, { ...Object.fromEntries(values), ...answers });
@@ -120,19 +127,26 @@ async function realRecords(world: World): Promise<unknown[]> {
   return records;
 }
 
-/** A figure stands before or after its label. */
-const companyCount = /(?:(\d+)\s*Companies|Companies\s*(\d+))\s*in the/;
+/** Without scripts, the plan's one button saves its cells. */
+function closeGap(who: Visitor, plan: SeenPage): Promise<SeenPage> {
+  const cell = plan.root.querySelector('[data-story-jump]')?.getAttribute('href')?.replace('#f-', '') ?? '';
+  const seen = plan.root.querySelector(`[name="${cell}"]`)?.getAttribute('data-seen');
+  return who.post(plan.path, { _seen: `${cell}:${seen}`, [cell]: '370 000' });
+}
 
-async function assertOneCount(who: Visitor): Promise<void> {
-  const counts: string[] = [];
-  for (const path of ['/en', `/en${applicationPath}`, `/en${applicationPath}/dossier/lecture`])
-    counts.push(
-      companyCount
-        .exec((await who.get(path)).text)
-        ?.slice(1)
-        .join('') ?? path,
-    );
-  assert.equal(new Set(counts).size, 1, counts.join());
+/** The year of the harness's clock is 2026. */
+async function assertFirstYear(world: World): Promise<void> {
+  const progress = await readPlanProgress(world.ctx, applicationId, '2026-11-23');
+  assert.partialDeepStrictEqual(progressSums(progress, 2025), {
+    planned: { amount: 830_000_00 },
+    spent: { amount: 690_000_00, precision: 'atLeast' },
+    received: { amount: 730_000_00 },
+  });
+  assert.deepEqual(progress.actions.map(({ state }) => state === 'late').slice(0, 3), [false, true, false]);
+  assert.deepEqual(
+    progress.filed?.funding.map(({ state }) => state),
+    ['voted', 'promised', 'voted', 'asked', 'planned', 'voted'],
+  );
 }
 
 /** The president counts the visitor's one ballot, which is against. */
@@ -155,7 +169,8 @@ async function rejectElsewhere(world: World, who: Visitor): Promise<void> {
 
 async function playToTheLabel(world: World, who: Visitor): Promise<void> {
   await keepFinding(who, await who.post(storyPath, { step: 'finding' }));
-  await who.post(`/en${storyPath}`, { step: 'dossier' });
+  await closeGap(who, await who.post(`/en${storyPath}`, { step: 'budget' }));
+  assert.equal((await readPlan(world.ctx, applicationId)).ambition, (await readExamplePlan()).ambition.en);
   const { answers } = await readDossierContent();
   for (const [question, said] of Object.entries(answers))
     assert.ok((await findAnswer(world.ctx, applicationId, question))?.text === said.en, question);
@@ -164,8 +179,6 @@ async function playToTheLabel(world: World, who: Visitor): Promise<void> {
   await submit(lead, await lead.get(`${applicationPath}/dossier/questions/directeur`), 'text', {
     text: 'Camille Roux',
   });
-  assert.equal(await nextOffered(who), 'support', 'an answer given outside the story counts');
-  await assertOneCount(lead);
   const letter = await who.post(storyPath, { step: 'support' });
   assertWayOn(await who.post(`${letter.path}/refus`, { declines: 'yes' }), 'support');
   await who.post(storyPath, { step: 'support' });
@@ -181,7 +194,7 @@ async function playToTheLabel(world: World, who: Visitor): Promise<void> {
   const texts = await who.get(seat.path.replace('/ma-place', '/points/2/textes'));
   assert.ok(texts.root.querySelector('#note') && texts.root.querySelector('[data-story-next=vote]'));
   await play(who, 'vote', 'choice', { choice: 'for' });
-  assert.equal(await nextOffered(who), 'filing');
+  assert.equal(await nextOffered(who), 'filing', 'an answer given outside the story counts');
   const filed = await play(who, 'filing', 'attests', { attests: 'yes' });
   assert.ok(filed.root.querySelector('[data-story-done=filing][data-announced]'));
   const check = await who.get(`${applicationPath}/dossier/verification`);
@@ -193,25 +206,10 @@ async function playToTheLabel(world: World, who: Visitor): Promise<void> {
 }
 
 async function assertEnding(world: World, who: Visitor): Promise<void> {
-  const followUp = await who.get(`${applicationPath}/suivi`);
-  followUp.shows('Camille Roux', 'Halle des Cimes', 'Sarclune');
-  const figures = followUp.root.querySelectorAll('#chiffres tbody tr').map((row) => row.firstChild?.text);
-  assert.ok(figures.includes(measureNames.jobs.fr) && !figures.includes(measureNames.companies.fr));
-  const { root } = await who.get(`${applicationPath}/fil`);
-  const boxes = (step: string): string[] =>
-    root.querySelectorAll(`figure [data-kind=${step}] a`).map((one) => one.text);
-  assert.deepEqual(
-    boxes('commitment').map((text) => text.endsWith(threadWords.voted.fr)),
-    [true, true],
-  );
-  assert.match(boxes('euros')[0] ?? '', /^12\s000/);
-  const published = await publicCommitments(world.ctx, civilDay(world.ctx.now()));
-  assert.equal(published.get(applicationSlug)?.length, 2);
   const resolution = await adoptedResolution(world.ctx);
   const act = await who.get(`/conseil/deliberations/${resolution?.slug}`);
   act.shows(resultWords.names.fr);
   assert.deepEqual(textsOf(act, '.commitment-head .badge'), [threadWords.voted.fr, threadWords.voted.fr]);
-  assert.equal(textsOf(act, '.commitment-amount small').length, 1);
 }
 
 story('the story starts in the table, and one button leads from each result to the next', async (world) => {
@@ -219,46 +217,38 @@ story('the story starts in the table, and one button leads from each result to t
   const before = await realRecords(world);
   const who = world.visitor();
   const opening = await who.get('/territoire');
-  for (const part of ['.case-figures li', '.block-cards .block-card'])
-    assert.equal(textsOf(opening, part).length, 3);
+  opening.shows('84 entreprises réelles').lacks('94 entreprises', 'passées par un incubateur');
+  assert.equal(textsOf(opening, '.block-cards .block-card').length, 3);
   const table = await press(who, await who.get(storyPath));
   assert.equal(table.path, tablePath);
   const kept = await keepFinding(who, await press(who, table));
   const site = assertShows(await press(who, kept), 'finding', '/territoire');
-  assert.equal(textsOf(site, '.block-cards .block-card').length, 3);
+  assert.equal(textsOf(site, '.block-cards .block-card').length, 4);
   const landscape = assertShows(await press(who, site), 'finding', '/acteurs/paysage');
-  // No software company has closed, and six are large.
-  const software = /\d+/.exec(landscape.root.querySelector('a[href$="layer=software"]')?.text ?? '')?.[0];
-  site.shows(`${software} font du logiciel`);
-  const question = await press(who, landscape);
+  const short = await press(who, landscape);
+  assert.equal(short.path, talkPath);
+  assert.match(textsOf(short, '#diapositive-plan-funders').join(), /120\sk€/);
+  const balanced = await closeGap(who, await press(who, short));
+  const talk = assertShows(await press(who, balanced), 'budget', talkPath);
+  assert.doesNotMatch(textsOf(talk, '#diapositive-plan-funders').join(), /120\sk€/);
+  talk.shows(recap([3_300_000_00, 900_000_00, 3_300_000_00]));
+  const supporters = assertShows(await press(who, talk), 'support', applicationPath);
+  supporters.shows('Nivosphère', allFictitious);
+  const vote = assertShows(await press(who, supporters), 'vote', '/conseil/deliberations/');
+  assert.equal(planSums(await readPlan(world.ctx, applicationId)).secured.amount, 2_520_000_00);
+  const question = await press(who, vote);
   await submit(who, question, 'text', { text: 'Camille Roux' });
   // After an automatic save, the button has nothing left to write.
   const answered = await submit(who, await who.get(question.path), 'text');
   const dossier = assertShows(await press(who, answered), 'dossier', `${applicationPath}/dossier/lecture`);
   assert.ok(dossier.root.querySelector('.story-bar a[href$="/dossier.pdf"]'));
   dossier.shows('2e rang');
-  const supporters = assertShows(await press(who, dossier), 'support', applicationPath).shows('Nivosphère');
-  const talk = assertShows(
-    await press(who, supporters),
-    'support',
-    `${applicationPath}/dossier/presentation`,
-  );
-  const vote = assertShows(await press(who, talk), 'vote', '/conseil/deliberations/');
-  const filed = await submit(who, await press(who, vote), 'attests', { attests: 'yes' });
+  const filed = await submit(who, await press(who, dossier), 'attests', { attests: 'yes' });
   const label = assertShows(await press(who, filed), 'decision', applicationPath);
   assert.ok(label.root.querySelector('[data-labelled]') && !supporters.root.querySelector('[data-labelled]'));
-  const fund = assertShows(await press(who, label), 'payment', fundPath);
-  const award = fund.root.querySelector('.story-bar a[href^="/financements/"]')?.getAttribute('href');
-  assert.match((await who.get(award ?? assert.fail())).withStatus(200).text, /12\s000/);
-  const box = 'actor-ardoisia-fictive';
-  const added = await submit(who, await press(who, fund), box, { [box]: 'yes' });
-  const delegation = assertShows(await press(who, added), 'abroad', '/international/');
-  const champions = ['Ardoisia', 'Câblelune', 'Cryptorelle', 'Lumivane', 'Sonaclair', 'Voltalpage'];
-  for (const page of [dossier, delegation]) page.shows(...champions);
-  assert.equal(textsOf(delegation, '.delegate').length, champions.length);
-  const thread = await press(who, delegation);
-  assert.ok(thread.root.querySelector('figure [data-kind=figure] a'), 'the team sees the cited figures');
-  assert.equal((await press(who, thread)).withStatus(200).path, '/acteurs/imports/nouveau');
+  const project = assertShows(await press(who, label), 'followUp', projectPath);
+  await assertFirstYear(world);
+  assert.equal((await press(who, project)).withStatus(200).path, '/acteurs/imports/nouveau');
 
   const authorOf = async (event: string): Promise<unknown> => {
     const query = 'select mandate_id from journal.entry where event = $1 order by seq desc limit 1';
@@ -267,7 +257,7 @@ story('the story starts in the table, and one button leads from each result to t
   assert.equal(await authorOf('letter.signed'), null);
   assert.equal(await authorOf('review.given'), mandateOf('expert'));
   assert.equal(await authorOf('decision.taken'), mandateOf('deciding-authority'));
-  assert.equal(await authorOf('payment.confirmed'), mandateOf('operator'));
+  assert.equal(await authorOf('plan.followed'), mandateOf('territory-lead'));
   assert.deepEqual(await realRecords(world), before);
   await assertEnding(world, who);
 });
@@ -279,17 +269,10 @@ story('the story is played through the ordinary actions, and changes no real rec
     (await sqlOn<{ seq: bigint }>(world, 'select max(seq) as seq from journal.entry', []))[0] ?? {};
   const who = world.visitor();
   await playToTheLabel(world, who);
-  const order = await who.post(storyPath, { step: 'payment' });
-  const cancelling = await who.get(order.path.replace('/confirmation', '/annulation'));
-  assertWayOn(await submit(who, cancelling, 'act', { act: 'Erreur.' }), 'payment');
-  await who.post(storyPath, { step: 'payment' });
-  const prepared = await lastEntry(world);
-  await who.post(storyPath, { step: 'payment' });
-  assert.deepEqual(await lastEntry(world), prepared);
-  await play(who, 'payment', 'bankReference', { bankReference: 'TOKYO-1' });
-  const box = 'actor-ardoisia-fictive';
-  const added = await play(who, 'abroad', box, { [box]: 'yes' });
-  assert.ok((await press(who, added)).root.querySelector('[data-story-end]'));
+  await who.post(storyPath, { step: 'followUp' });
+  const followed = await lastEntry(world);
+  assert.ok((await who.post(storyPath, { step: 'followUp' })).root.querySelector('[data-story-end]'));
+  assert.deepEqual(await lastEntry(world), followed);
 
   assert.deepEqual(await realRecords(world), before);
   assert.deepEqual(
@@ -306,11 +289,7 @@ story('the story is played through the ordinary actions, and changes no real rec
     ['letter_refusal.recorded'],
   );
   const { territories } = programmeFileShape.parse(await (await who.raw('/programme.json')).json());
-  const own = territories.find(({ key }) => key === applicationSlug);
-  assert.partialDeepStrictEqual(
-    own?.figures.find(({ key }) => key === 'paid'),
-    { value: 12_000_00, fictitious: true },
-  );
+  assert.ok(territories.some(({ key }) => key === applicationSlug));
   await assertEnding(world, who);
   assert.partialDeepStrictEqual((await verifyAll(world.ctx)).records, { intact: true, faults: [] });
 
@@ -323,10 +302,11 @@ story('the story goes on after the expert stands aside', async (world) => {
   await loadExampleYear(world.ctx);
   const who = world.visitor();
   await keepFinding(who, await who.post(storyPath, { step: 'finding' }));
-  await play(who, 'dossier', 'text', { text: 'Camille Roux' });
+  await closeGap(who, await who.post(storyPath, { step: 'budget' }));
   const preview = await play(who, 'support', 'capacity', { name: 'Alex', capacity: 'PDG', step: 'preview' });
   await submit(who, preview, 'step', { step: 'sign' });
   await play(who, 'vote', 'choice', { choice: 'for' });
+  await play(who, 'dossier', 'text', { text: 'Camille Roux' });
   await play(who, 'filing', 'attests', { attests: 'yes' });
   const review = await who.post(storyPath, { step: 'score' });
   const assignment = `[name=assignment][value="${review.path.split('/').at(-1)}"]`;
@@ -335,7 +315,7 @@ story('the story goes on after the expert stands aside', async (world) => {
   (await who.post('/expertise/conflits', { named, reason: 'Un client.' })).withStatus(200);
   assert.equal(await nextOffered(who), 'decision');
   await press(who, await who.get(storyPath));
-  assert.equal(await nextOffered(who), 'payment');
+  assert.equal(await nextOffered(who), 'followUp');
   const authority = await world.enter('mandate/deciding-authority');
   (await authority.get(`/decisions/${applicationSlug}`)).shows(opinionWords.unscored.fr);
 });
@@ -363,6 +343,15 @@ onPeople('outside demo mode, neither route exists', async (world) => {
       assert.equal((await world.visitor().raw(path, { ...init, headers: forwarded })).status, 404);
     }
   assert.deepEqual(await lastEntry(world), last);
+});
+
+story('an example that was loaded without a plan goes from its finding to its supporters', async (world) => {
+  await record(world.ctx, { event: 'example.loaded', subject: storySubject }, async () => ok(null));
+  const who = world.visitor();
+  const kept = await keepFinding(who, await who.post(storyPath, { step: 'finding' }));
+  assertShows(await press(who, kept), 'finding', '/territoire');
+  assert.equal(await nextOffered(who), 'support');
+  (await who.get(storyPath)).shows(storyWords.skipped);
 });
 
 story('a withdrawn application ends the story', async (world) => {

@@ -1,40 +1,44 @@
-import type { Said } from '#kit/base/i18n.ts';
-import { formatAmount } from '#kit/base/money.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
-import { type ActionKey, applicationPath, grantId, stepCount, suggestedLeader } from './rules.ts';
+import { exactValue, valueText } from '#kit/blocks/value.ts';
+import { type ActionKey, applicationPath, stepCount, suggestedLeader, tablePath, talkPath } from './rules.ts';
+
+function money(cents: number | undefined, lang: Lang): string {
+  return valueText(exactValue(cents ?? null, 'cents'), lang);
+}
+
+/** From the plan's cost, the council's part, and all its funding. */
+export function recap([costs = 0, council = 0, funding = 0]: readonly number[]): Said {
+  return {
+    fr: `Le projet coûte ${money(costs, 'fr')}. Vous demandez ${money(council, 'fr')} et un bâtiment à la Métropole ; vos autres financeurs apportent ${money(funding - council, 'fr')}.`,
+    en: `The project costs ${money(costs, 'en')}. You ask the council for ${money(council, 'en')} and a building; your other funders bring ${money(funding - council, 'en')}.`,
+  };
+}
 
 export const storyWords = {
   title: { fr: 'Une candidature en dix minutes', en: 'One application in ten minutes' },
   lead: {
-    fr: 'Vous menez l’équipe de Grenoble, qui demande le label. Ce qui revient aux autres se fait d’un clic. Vous pouvez partir, puis reprendre.',
-    en: 'You lead Grenoble’s team, which applies for the label. Other people’s part takes one click. You can leave and come back.',
+    fr: 'Vous menez l’équipe de Grenoble, qui demande le label avec deux tableaux : ses entreprises et ses actions. Cette candidature est inventée. Ce qui revient aux autres se fait d’un clic.',
+    en: 'You lead Grenoble’s team, which applies for the label with two tables: its companies and its actions. This application is invented. Other people’s part takes one click.',
   },
   bar: { fr: 'Parcours de l’exemple', en: 'The example’s story' },
   step: {
-    fr: (step: number) => `Étape ${step} sur ${stepCount}`,
-    en: (step: number) => `Step ${step} of ${stepCount}`,
+    fr: (step: number) => (step > stepCount ? 'Un an après' : `Étape ${step} sur ${stepCount}`),
+    en: (step: number) => (step > stepCount ? 'A year later' : `Step ${step} of ${stepCount}`),
   },
   preparing: { fr: 'Préparation…', en: 'Preparing…' },
   toForm: { fr: 'Aller à la tâche', en: 'Go to the task' },
-  toTable: { fr: 'Ouvrir le tableau des entreprises', en: 'Open the table of companies' },
-  table: {
-    fr: 'Voici le tableau de votre équipe : les entreprises du territoire, tirées de vos listes. Totem y cherche vos arguments.',
-    en: 'This is your team’s table: the territory’s companies, taken from your lists. Totem looks for your arguments in it.',
-  },
+  toSlide: { fr: 'Voir qui paie', en: 'See who pays' },
   startAgain: { fr: 'Recommencer', en: 'Start again' },
   tooEarly: {
     fr: (name: string) => `Cette étape vient plus tard. Commencez par « ${name} ».`,
     en: (name: string) => `That step comes later. Begin with “${name}”.`,
   },
   skipped: {
-    fr: 'La candidature a continué sans cette étape.',
-    en: 'The application went on without this step.',
+    fr: 'La candidature se passe de cette étape.',
+    en: 'The application goes without this step.',
   },
   finished: { fr: 'Le parcours est terminé.', en: 'The story is complete.' },
-  localTeam: {
-    fr: 'L’équipe, son bâtiment et les engagements',
-    en: 'The team, its building and the commitments',
-  },
   ownFile: { fr: 'Importer votre propre tableur', en: 'Import your own spreadsheet' },
   otherRoles: { fr: 'Essayer les autres rôles', en: 'Try the other roles' },
   stopped: {
@@ -56,50 +60,59 @@ export const storyWords = {
 
 export const steps: readonly { readonly title: Said; readonly summary: Said }[] = [
   {
-    title: { fr: 'Pourquoi Grenoble', en: 'Why Grenoble' },
+    title: { fr: 'Territoire', en: 'Territory' },
     summary: {
-      fr: 'Partez du tableau des entreprises, retenez un des constats que Totem en tire, puis voyez votre site et le paysage des entreprises.',
-      en: 'Start from the table of companies, keep one of the findings that Totem draws from it, then see your site and the landscape of companies.',
+      fr: 'Partez du tableau des entreprises, et retenez un des constats que Totem en tire.',
+      en: 'Start from the table of companies, and keep one of the findings that Totem proposes.',
     },
   },
   {
-    title: { fr: 'Le dossier', en: 'The application' },
+    title: { fr: 'Projet', en: 'Project' },
+    summary: {
+      fr: 'Bouclez le budget de vos cinq actions, et voyez votre présentation changer.',
+      en: 'Balance the budget of your five actions, and see your talk change.',
+    },
+  },
+  {
+    title: { fr: 'Soutiens', en: 'Support' },
+    summary: {
+      fr: 'Faites confirmer un financement par une lettre, puis faites voter le conseil de la Métropole.',
+      en: 'Have a letter confirm some funding, then have the metropolitan council vote.',
+    },
+  },
+  {
+    title: { fr: 'Réponses', en: 'Answers' },
     summary: {
       fr: 'Répondez à la question qui reste, puis lisez la première page du dossier.',
       en: 'Answer the one question left, then read the application’s first page.',
     },
   },
   {
-    title: { fr: 'La présentation et le vote', en: 'The talk and the vote' },
+    title: { fr: 'Documents', en: 'Documents' },
     summary: {
-      fr: 'Recevez une lettre de soutien, voyez les diapositives tirées du dossier, puis le vote du conseil de la métropole.',
-      en: 'Get a letter of support, see the slides drawn from the application, then the metropolitan council’s vote.',
+      fr: 'Déposez le dossier. Un clic passe l’examen et la décision du ministère.',
+      en: 'Submit the application. One click takes you past the examination and the ministry’s decision.',
     },
   },
   {
-    title: { fr: 'Le label', en: 'The label' },
+    title: { fr: 'Un an après', en: 'A year later' },
     summary: {
-      fr: 'Déposez le dossier. Un clic passe l’examen et la décision du ministère, et vous montre le label.',
-      en: 'Submit the application. One click takes you past the examination and the ministry’s decision, to the label.',
+      fr: 'Voyez ce qui avance, ce qui tarde et qui a payé. Pour vous éviter d’attendre, ce plan commence l’an dernier.',
+      en: 'See what is on course, what is late and who has paid. To spare you the wait, this plan starts last year.',
     },
-  },
-  {
-    title: { fr: 'Le fonds', en: 'The fund' },
-    summary: {
-      fr: 'Votre équipe a demandé une subvention pour un salon à Tokyo : recevez-la d’un clic.',
-      en: 'Your team has applied for a grant for a trade show in Tokyo: get it in one click.',
-    },
-  },
-  {
-    title: { fr: 'La délégation', en: 'The delegation' },
-    summary: { fr: 'Emmenez vos champions au salon.', en: 'Take your champions to the show.' },
   },
 ];
 
 interface ActionWords {
   readonly button: Said;
+  /** A page to read before the form: its button, and what it shows. */
+  readonly opening?: {
+    readonly path: string;
+    readonly label: Said;
+    readonly text: (numbers: readonly number[]) => Said;
+  };
   /** Only the team's own forms have these two: what to do there, then what it achieved. */
-  readonly instruction?: Said;
+  readonly instruction?: (numbers: readonly number[]) => Said;
   readonly saved?: Said;
   /** Follows the outcome. */
   readonly link?: Said & { readonly path: string };
@@ -114,31 +127,60 @@ interface ActionWords {
 export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
   finding: {
     button: { fr: 'Voir les constats', en: 'See the findings' },
-    instruction: {
+    opening: {
+      path: tablePath,
+      label: { fr: 'Ouvrir le tableau des entreprises', en: 'Open the table of companies' },
+      text: () => ({
+        fr: 'Voici votre premier tableau : les entreprises du territoire, tirées de vos listes. Totem y cherche vos arguments.',
+        en: 'This is your first table: the territory’s companies, taken from your lists. Totem looks for your arguments in it.',
+      }),
+    },
+    instruction: () => ({
       fr: 'Un constat est un argument tiré de vos données. Descendez à « Proposés », et retenez-en un.',
       en: 'A finding is an argument drawn from your data. Go down to “Proposed”, and keep one.',
-    },
+    }),
     saved: { fr: 'Ce constat est maintenant public.', en: 'That finding is now public.' },
     see: { fr: 'Voir les constats sur le site', en: 'See the findings on the site' },
     outcome: () => ({
-      fr: 'Voici pourquoi Grenoble mérite le label : ses laboratoires font naître des entreprises, ses champions grandissent, et toute la chaîne est là, de la puce à l’usage.',
-      en: 'This is why Grenoble deserves the label: its laboratories create companies, its champions grow, and it has the whole chain, from the chip to its uses.',
+      fr: 'Voici vos arguments, sur votre site. Le premier compte de vraies entreprises, et les autres sont inventés.',
+      en: 'These are your arguments, on your site. The first counts real companies, and the others are invented.',
     }),
     sequel: {
       open: 'landscape',
       label: { fr: 'Voir le paysage', en: 'See the landscape' },
       text: {
-        fr: 'Voici cette chaîne, entreprise par entreprise, avec celles qui ont fermé. Vos champions, ceux qui la mènent, sont encadrés.',
-        en: 'This is that chain, company by company, including those that have closed. Your champions, the leading ones, have a frame.',
+        fr: 'Voici le même tableau en une image, de la puce à l’usage. Vos champions sont encadrés.',
+        en: 'This is the same table in one picture, from the chip to its uses. Your champions have a frame.',
       },
     },
   },
+  budget: {
+    button: { fr: 'Boucler le budget', en: 'Close the gap' },
+    opening: {
+      path: talkPath,
+      label: { fr: 'Voir la présentation', en: 'See the talk' },
+      text: ([gap]) => ({
+        fr: `Voici votre présentation au conseil, tirée de vos entreprises et de vos actions. Elle dit qu’il manque ${money(gap, 'fr')}.`,
+        en: `This is your talk to the council, drawn from your companies and your actions. It says that ${money(gap, 'en')} is missing.`,
+      }),
+    },
+    instruction: ([gap, year, needed = 0]) => ({
+      fr: `Voici votre second tableau. Il manque ${money(gap, 'fr')} en ${year} : portez cette année-là les entreprises partenaires à ${formatNumber(needed / 100, 'fr')}.`,
+      en: `This is your second table. ${year} is ${money(gap, 'en')} short: raise the partner companies to ${formatNumber(needed / 100, 'en')} for that year.`,
+    }),
+    saved: { fr: 'Le budget est bouclé.', en: 'The budget balances.' },
+    see: { fr: 'Revoir la présentation', en: 'See the talk again' },
+    outcome: (numbers) => ({
+      fr: `La présentation a suivi. ${recap(numbers).fr}`,
+      en: `The talk has followed. ${recap(numbers).en}`,
+    }),
+  },
   dossier: {
     button: { fr: 'Finir le dossier', en: 'Finish the application' },
-    instruction: {
+    instruction: () => ({
       fr: `Il reste à dire qui dirige votre équipe : écrivez un nom, par exemple « ${suggestedLeader} », puis enregistrez.`,
       en: `It remains to say who runs your team: write a name, such as “${suggestedLeader}”, then save.`,
-    },
+    }),
     saved: {
       fr: 'C’était la dernière réponse à écrire, les autres sont faites : lisez le dossier mis en page.',
       en: 'That was the last answer to write, and the others are done: read the typeset application.',
@@ -150,25 +192,17 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
     },
     see: { fr: 'Lire le dossier', en: 'Read the application' },
     outcome: () => ({
-      fr: 'Voici la première page de votre dossier : le projet, trois constats et vos champions.',
-      en: 'This is your application’s first page: the project, three findings and your champions.',
+      fr: 'Voici la première page de votre dossier : l’ambition, les constats, les actions et qui paie.',
+      en: 'This is your application’s first page: the ambition, the findings, the actions and who pays.',
     }),
   },
   support: {
     button: { fr: 'Recevoir une lettre de soutien', en: 'Get a letter of support' },
     see: { fr: 'Voir les soutiens', en: 'See the supporters' },
     outcome: ([count]) => ({
-      fr: `Voici la page publique de votre candidature : avec Nivosphère, elle a ${count} lettres de soutien.`,
-      en: `This is your application’s public page: with Nivosphère, it has ${count} letters of support.`,
+      fr: `Nivosphère a signé pour vos partenaires : votre page publique compte ${count} lettres de soutien.`,
+      en: `Nivosphère has signed for your partners: your public page has ${count} letters of support.`,
     }),
-    sequel: {
-      open: 'talk',
-      label: { fr: 'Voir la présentation', en: 'See the talk' },
-      text: {
-        fr: 'Voici votre présentation au conseil, tirée des constats et du dossier. Elle se télécharge pour PowerPoint.',
-        en: 'This is your talk to the council, drawn from the findings and the application. It is in French, and can be had in English. It downloads for PowerPoint.',
-      },
-    },
   },
   vote: {
     button: { fr: 'Faire voter le conseil', en: 'Have the council vote' },
@@ -183,10 +217,10 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
   },
   filing: {
     button: { fr: 'Déposer le dossier', en: 'Submit the application' },
-    instruction: {
+    instruction: () => ({
       fr: 'Le vote a rejoint le dossier : cochez l’attestation, puis déposez.',
       en: 'The vote has joined the application: tick the declaration, then submit.',
-    },
+    }),
     saved: { fr: 'Le dossier est déposé : relisez-le.', en: 'The application is submitted: read it over.' },
     see: { fr: 'Voir le dossier déposé', en: 'See what was submitted' },
     outcome: () => ({
@@ -210,26 +244,12 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
       en: 'This is your label: the committee recommended it, and the ministry signed.',
     }),
   },
-  payment: {
-    button: { fr: 'Recevoir la subvention', en: 'Get the grant' },
-    link: { fr: 'Voir votre subvention', en: 'See your grant', path: `/financements/dossiers/${grantId}` },
-    see: { fr: 'Voir le fonds', en: 'See the fund' },
-    outcome: ([cents = 0]) => ({
-      fr: `Ce fonds aide plusieurs projets, et vient de verser ${formatAmount(BigInt(cents), 'fr')} pour votre salon à Tokyo.`,
-      en: `This fund backs several projects, and has just paid ${formatAmount(BigInt(cents), 'en')} for your show in Tokyo.`,
-    }),
-  },
-  abroad: {
-    button: { fr: 'Emmener les champions à Tokyo', en: 'Take the champions to Tokyo' },
-    instruction: {
-      fr: 'Cochez le champion qui manque encore à la délégation, puis ajoutez-le.',
-      en: 'Tick the champion that is not in the delegation yet, then add it.',
-    },
-    saved: { fr: 'La délégation est au complet : voyez sa page.', en: 'All are going: see the delegation.' },
-    see: { fr: 'Voir la délégation', en: 'See the delegation' },
-    outcome: ([count]) => ({
-      fr: `Voici vos ${count} champions en route pour Tokyo : le parcours est terminé.`,
-      en: `These are your ${count} champions, on their way to Tokyo: the story is complete.`,
+  followUp: {
+    button: { fr: 'Ouvrir le projet un an après', en: 'Open the project a year later' },
+    see: { fr: 'Voir le projet', en: 'See the project' },
+    outcome: ([year]) => ({
+      fr: `Ce plan inventé commence en ${year}, et l’équipe vient d’en saisir la première année : le totem est en retard, et l’État n’a rien versé.`,
+      en: `This invented plan starts in ${year}, and the team has just entered its first year: the building is late, and the State has not paid.`,
     }),
   },
 };

@@ -5,9 +5,9 @@ import { closingCookie, openingCookie, sessionCookieName } from '#people/core/se
 import { enterAs } from '#people/sign-in/demo.actions.ts';
 import { leaveSession } from '#people/sign-in/session.actions.ts';
 import { finishVote, openVote } from './council.example.ts';
-import { payGrant, preparePayment } from './grant.example.ts';
 import { actionWords, storyWords } from './messages.ts';
 import { draftDecision, draftReview, grantLabel, scoreAndGrantLabel } from './office.example.ts';
+import { followFirstYear } from './plan.example.ts';
 import { accepted, type Preparation, PreparationRefused } from './players.example.ts';
 import { readProgress } from './progress.queries.ts';
 import {
@@ -18,22 +18,23 @@ import {
   type Player,
   type StoryAction,
   storyPath,
-  tablePath,
+  talkIn,
+  talkPath,
   teamPaths,
 } from './rules.ts';
 import { storyPage } from './steps.page.tsx';
-import { beginStory, prepareDossier, requestLetter, signAsSupporter } from './team.example.ts';
+import { beginStory, prepareTalk, requestLetter, signAsSupporter, translateAnswers } from './team.example.ts';
 
 const preparations: Readonly<Record<ActionKey, Preparation | null>> = {
   finding: null,
-  dossier: prepareDossier,
+  budget: prepareTalk,
   support: requestLetter,
   vote: openVote,
+  dossier: translateAnswers,
   filing: finishVote,
   score: draftReview,
   decision: draftDecision,
-  payment: preparePayment,
-  abroad: null,
+  followUp: followFirstYear,
 };
 
 /** What finishes each prepared form that is not the team's, in the name of its own role. */
@@ -44,12 +45,11 @@ const completions: Readonly<
   vote: finishVote,
   score: scoreAndGrantLabel,
   decision: grantLabel,
-  payment: payGrant,
 };
 
 /**
  * POST /parcours: prepares the action named by `step`, enters its role and opens its form. One that is done opens its result.
- * `open=table` opens the table instead. `open=result` finishes another role's form, and shows a public result signed out.
+ * `open=opening` opens the page that comes before that form. `open=result` finishes another role's form, and shows a public result signed out.
  * The keys of `teamPaths` need no step, and open that page as the team.
  */
 export const postStory: Screen = async (visit) => {
@@ -85,9 +85,11 @@ async function play(visit: Visit, action: StoryAction, opens: string): Promise<R
   const progress = await readProgress(visit.ctx);
   const path = ownPath ?? progress?.states[action.key].formPath;
   // Counting the ballots may have shown that the council said no.
+  if (action.key === 'followUp' && path) return openAs(visit, action.player, path);
   if (!progress || !path || nextAction(progress) !== action) return redirect(visit, storyPath);
   const complete = opens === 'result' && completions[action.key];
-  if (!complete) return openAs(visit, action.player, opens === 'table' ? tablePath : path);
+  const opening = opens === 'opening' ? actionWords[action.key].opening : undefined;
+  if (!complete) return openAs(visit, action.player, opening?.path ?? path);
   await complete(visit, path);
   const outcome = (await readProgress(visit.ctx))?.states[action.key === 'score' ? 'decision' : action.key]
     .outcome;
@@ -96,8 +98,9 @@ async function play(visit: Visit, action: StoryAction, opens: string): Promise<R
 }
 
 /** Null signs out. */
-async function openAs(visit: Visit, player: Player | null, path: string): Promise<Response> {
-  const { ctx, viewer, site } = visit;
+async function openAs(visit: Visit, player: Player | null, page: string): Promise<Response> {
+  const { ctx, viewer, site, lang } = visit;
+  const path = page === talkPath ? talkIn(lang) : page;
   if (player === null) {
     await leaveSession(ctx, viewer, visit.cookie(sessionCookieName) ?? '');
     return redirect(visit, path, { 'set-cookie': closingCookie(site.publicUrl) });

@@ -1,6 +1,5 @@
 // What the story's preparations share: who acts, what they write, and how a refusal ends them.
 import { readFile } from 'node:fs/promises';
-import type { Fields } from '#funding/example/example.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import type { Result } from '#kit/base/result.ts';
@@ -53,25 +52,19 @@ export function freshKey({ ctx }: Pick<Visit, 'ctx'>): string {
 interface Content {
   readonly review: readonly { criterion: string; score: number | null; reason: Said }[];
   readonly reasons: readonly (Omit<CriterionReason, 'text'> & { text: Said })[];
-  readonly grant: Readonly<Record<string, string | Said>>;
 }
 
-/** A review, a decision and a grant store one text, so they are written in the visitor's language. */
+/** A review and a decision store one text, so they are written in the visitor's language. */
 interface ContentInLang {
   readonly review: readonly { criterion: string; score: number | null; reason: string }[];
   readonly reasons: readonly CriterionReason[];
-  /** Sent to each of its forms. */
-  readonly grant: Fields;
 }
 
 export async function readStoryContent(lang: Lang): Promise<ContentInLang> {
   const file = new URL('../../../example/story.json', import.meta.url);
-  const { review, reasons, grant }: Content = JSON.parse(await readFile(file, 'utf8'));
+  const { review, reasons }: Content = JSON.parse(await readFile(file, 'utf8'));
   return {
     review: review.map((line) => ({ ...line, reason: line.reason[lang] })),
     reasons: reasons.map((one) => ({ ...one, text: one.text[lang] })),
-    grant: Object.fromEntries(
-      Object.entries(grant).map(([name, value]) => [name, typeof value === 'string' ? value : value[lang]]),
-    ),
   };
 }

@@ -1,9 +1,6 @@
 // Progress is read from the records and never stored, so an action counts wherever it was done.
 import { sql } from 'kysely';
-import { findCohort, listCohorts } from '#champions/public.ts';
 import { type CitedDeliberation, citedDeliberations } from '#council/public.ts';
-import { readOrders } from '#funding/applications/orders.queries.ts';
-import { applicationsById } from '#funding/applications/queries.ts';
 import { cached, chainedRows } from '#journal/public.ts';
 import { pointsOf } from '#jury/reviews/scale.rules.ts';
 import { exampleId } from '#kit/base/ids.ts';
@@ -13,12 +10,16 @@ import { listDeposits } from '#label/candidature/candidatures/deposits.queries.t
 import { findCandidature } from '#label/candidature/candidatures/queries.ts';
 import { findAnswer } from '#label/candidature/dossier/draft.queries.ts';
 import { teamLetters } from '#label/candidature/letters/requests/queries.ts';
+import { cellName } from '#label/candidature/plan/cell-names.rules.ts';
+import { readNews } from '#label/candidature/plan/news.queries.ts';
+import { planPath } from '#label/candidature/plan/paths.rules.ts';
+import { readPlan } from '#label/candidature/plan/queries.ts';
+import { planSums } from '#label/candidature/plan/sums.rules.ts';
 import { readDecisions } from '#label/examination/decisions/queries.ts';
 import { type Review, sessionReviews } from '#label/examination/scoring/reviews.queries.ts';
+import { examplePlanId } from '#label/example/plan.example.ts';
 import type { CandidatureState } from '#label/model/candidature-states.rules.ts';
-import { missionPath } from '#outreach/core/access.rules.ts';
-import { delegationOf } from '#outreach/core/model.rules.ts';
-import { findMission } from '#outreach/missions/queries.ts';
+import type { Plan } from '#label/model/plan.rules.ts';
 import { storySubject } from '#people/public.ts';
 import { findingsPath } from '#register/observatory/findings/kept.rules.ts';
 import {
@@ -27,12 +28,13 @@ import {
   applicationPath,
   applicationSlug,
   applicationSubject,
-  fundPath,
-  grantId,
+  beginningSubject,
   juryMeeting,
   type Progress,
+  partnersKey,
+  projectPath,
   scoreScale,
-  tradeShowSlug,
+  talkPath,
 } from './rules.ts';
 
 const territoryId = exampleId('organisation/digital-grenoble');
@@ -57,12 +59,14 @@ export const hasStory: (ctx: Ctx) => Promise<boolean> = cached({
 });
 
 const cachedBeginning: (ctx: Ctx) => Promise<boolean> = cached({
-  dependsOn: ['register/kept_finding'],
-  load: async (ctx: Ctx) => (await findingChoices(ctx)).length > 0,
+  dependsOn: ['register/kept_finding', 'people/example'],
+  load: async (ctx: Ctx) =>
+    (await findingChoices(ctx)).length > 0 ||
+    (await chainedRows(ctx, { subject: beginningSubject, events: ['example.loaded'] })).length > 0,
 });
 
 const cachedProgress: (ctx: Ctx) => Promise<Progress> = cached({
-  dependsOn: ['register/kept_finding', 'champions', 'label', 'council', 'funding', 'outreach'],
+  dependsOn: ['register/kept_finding', 'label', 'council'],
   load: loadProgress,
 });
 
@@ -80,6 +84,8 @@ async function loadProgress(ctx: Ctx): Promise<Progress> {
   const { state } = present(await findCandidature(ctx, applicationSlug), 'the story has its application');
   const hasKept = (await findingChoices(ctx)).includes('territory_finding.kept');
   const filed = (await listDeposits(ctx, applicationId)).length;
+  const plan = await readPlan(ctx, applicationId);
+  const vote = await voteState(ctx);
   const beforeFiling = (one: ActionState): ActionState =>
     one.outcome === null && filed > 0 ? { ...one, outcome: 'skipped' } : one;
   const states: Progress['states'] = {
@@ -88,9 +94,10 @@ async function loadProgress(ctx: Ctx): Promise<Progress> {
       formPath: findingsPath,
       anchor: 'proposes',
     }),
-    dossier: beforeFiling(await dossierState(ctx)),
+    budget: budgetState(plan, filed > 0 || vote.outcome !== null),
     support: beforeFiling(await supportState(ctx)),
-    vote: beforeFiling(await voteState(ctx)),
+    vote: beforeFiling(vote),
+    dossier: beforeFiling(await dossierState(ctx)),
     filing: {
       outcome:
         filed > 0
@@ -101,8 +108,7 @@ async function loadProgress(ctx: Ctx): Promise<Progress> {
     },
     score: await scoreState(ctx, examined.includes(state)),
     decision: await decisionState(ctx, labelled.includes(state)),
-    payment: await paymentState(ctx),
-    abroad: await abroadState(ctx),
+    followUp: await followUpState(ctx, plan),
   };
   return { states, isStopped: stopped.includes(state) };
 }
@@ -113,6 +119,26 @@ async function findingChoices({ db }: Ctx): Promise<string[]> {
     where subject = ${`register/kept_finding/${territoryId}`} and mandate_id is not null
       and event in ('territory_finding.kept', 'territory_finding.removed')`.execute(db);
   return rows.map(({ event }) => event);
+}
+
+/** An example that was loaded before release 0.12 has no plan. */
+function budgetState(plan: Plan, isTooLate: boolean): ActionState {
+  if (plan.actions.length === 0) return { outcome: 'skipped', formPath: null };
+  const { costs, council, funding, years } = planSums(plan);
+  const short = years.find(({ gap }) => (gap.amount ?? 0) > 0);
+  const formPath = planPath(applicationSlug);
+  if (!short) {
+    const numbers = [costs, council, funding].map(({ amount }) => amount ?? 0);
+    return { outcome: { numbers, path: talkPath, reader: 'territory-lead' }, formPath };
+  }
+  const line = plan.funding.find(({ id }) => id === examplePlanId(partnersKey));
+  const gap = short.gap.amount ?? 0;
+  return {
+    outcome: isTooLate ? 'skipped' : null,
+    formPath,
+    anchor: line ? `f-${cellName(line.id, short.year)}` : 'financeurs',
+    numbers: [gap, short.year, (line?.amount.byYear[short.year] ?? 0) + gap],
+  };
 }
 
 async function dossierState(ctx: Ctx): Promise<ActionState> {
@@ -227,29 +253,9 @@ async function decisionState(ctx: Ctx, isLabelled: boolean): Promise<ActionState
   };
 }
 
-async function paymentState(ctx: Ctx): Promise<ActionState> {
-  const orders = await readOrders(ctx, await applicationsById(ctx, [grantId]));
-  const paid = orders.find(({ state }) => state === 'paid');
-  const order = orders.find(({ state }) => state !== 'voided');
-  return {
-    outcome: paid ? { numbers: [Number(paid.cents)], path: fundPath } : null,
-    formPath: order ? `/financements/paiements/ordres/${order.id}/confirmation` : null,
-  };
-}
-
-async function abroadState(ctx: Ctx): Promise<ActionState> {
-  const latest = (await listCohorts(ctx)).find(
-    ({ owner, callPath }) => owner.id === territoryId && !callPath,
-  );
-  const cohort = latest && (await findCohort(ctx, latest.slug));
-  const mission = await findMission(ctx, tradeShowSlug);
-  if (!cohort || !mission) return { outcome: 'skipped', formPath: null };
-  const going = delegationOf(mission).map(({ slug }) => slug);
-  const path = missionPath(mission);
-  const missing = cohort.members.find(({ slug }) => !going.includes(slug));
-  return {
-    outcome: missing ? null : { numbers: [going.length], path },
-    ...(missing && { anchor: `f-actor-${missing.slug}` }),
-    formPath: `${path}/cohortes/${cohort.slug}`,
-  };
+async function followUpState(ctx: Ctx, { actions, years: [year] }: Plan): Promise<ActionState> {
+  if (actions.length === 0 || !year) return { outcome: 'skipped', formPath: null };
+  const hasNews = (await readNews(ctx, applicationId)).some(({ cents }) => cents !== null);
+  const path = `${projectPath}?annee=${year}`;
+  return { outcome: hasNews ? { numbers: [year], path, reader: 'territory-lead' } : null, formPath: path };
 }

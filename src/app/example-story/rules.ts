@@ -1,25 +1,25 @@
-// The example's story: one application, taken through six steps and nine actions.
+// The example's story: one application, taken through its five steps, then followed for a year.
+import type { Lang } from '#kit/base/i18n.ts';
 import { exampleId } from '#kit/base/ids.ts';
 
 export const storyPath = '/parcours';
 export const tablePath = '/territoire/acteurs';
-export const fundPath = '/financements/enveloppes/attractivite-repetition';
 export const applicationSlug = 'digital-grenoble-repetition';
 export const applicationId = exampleId(`candidature/${applicationSlug}`);
 export const applicationSubject = `label/candidature/${applicationId}`;
 export const applicationPath = `/candidatures/${applicationSlug}`;
-export const threadPath = `${applicationPath}/fil`;
+export const talkPath = `${applicationPath}/dossier/presentation`;
+export const projectPath = `${applicationPath}/dossier`;
 /** What the story opens as the team, by the value of `open`. */
 export const teamPaths: ReadonlyMap<string, string> = new Map([
   ['landscape', '/acteurs/paysage'],
-  ['talk', `${applicationPath}/dossier/presentation`],
-  ['thread', threadPath],
   ['import', '/acteurs/imports/nouveau'],
 ]);
-export const weakestFinding = 'cooperation-accelerator';
-export const grantId = exampleId('application/story');
+/** Its subject in the journal says that somebody began the story. */
+export const beginningSubject = 'people/example/story-begun';
+/** The key of the funding line that closes the gap, and that a letter then promises. */
+export const partnersKey = 'partners';
 export const buildingSlug = 'halle-des-cimes-fictive';
-export const tradeShowSlug = 'salon-deeptech-de-tokyo-fictif';
 export const supporterName = 'Nivosphère (fictive)';
 export const suggestedLeader = 'Camille Roux';
 export const juryMeeting = 'repetition';
@@ -34,26 +34,25 @@ export type Player =
   | 'council-member-7'
   | 'programme-office'
   | 'expert'
-  | 'deciding-authority'
-  | 'fund-manager'
-  | 'operator';
+  | 'deciding-authority';
 
 /** In order. A supporter has no account. */
 export const actions = [
   { key: 'finding', step: 1, player: 'territory-lead' },
-  { key: 'dossier', step: 2, player: 'territory-lead' },
+  { key: 'budget', step: 2, player: 'territory-lead' },
   { key: 'support', step: 3, player: null },
   { key: 'vote', step: 3, player: 'council-member-7' },
-  { key: 'filing', step: 4, player: 'territory-lead' },
-  { key: 'score', step: 4, player: 'expert' },
-  { key: 'decision', step: 4, player: 'deciding-authority' },
-  { key: 'payment', step: 5, player: 'operator' },
-  { key: 'abroad', step: 6, player: 'territory-lead' },
+  { key: 'dossier', step: 4, player: 'territory-lead' },
+  { key: 'filing', step: 5, player: 'territory-lead' },
+  { key: 'score', step: 5, player: 'expert' },
+  { key: 'decision', step: 5, player: 'deciding-authority' },
+  { key: 'followUp', step: 6, player: 'territory-lead' },
 ] as const satisfies readonly { key: string; step: number; player: Player | null }[];
 
 export type StoryAction = (typeof actions)[number];
 export type ActionKey = StoryAction['key'];
-export const stepCount = 6;
+/** What follows the label is not a step of the application. */
+export const stepCount = 5;
 
 /** What an action changed. */
 export interface Outcome {
@@ -71,6 +70,8 @@ export interface ActionState {
   readonly formPath: string | null;
   /** The id of the form's first field, if the visitor fills it in. */
   readonly anchor?: string;
+  /** Those that its instruction gives. */
+  readonly numbers?: readonly number[];
 }
 
 export interface Progress {
@@ -82,6 +83,11 @@ export interface Progress {
 /** The first action that is still to do. Null once the story is over. */
 export function nextAction({ states, isStopped }: Progress): StoryAction | null {
   return isStopped ? null : (actions.find(({ key }) => states[key].outcome === null) ?? null);
+}
+
+/** A talk is in French unless its address says otherwise. */
+export function talkIn(lang: Lang): string {
+  return lang === 'en' ? `${talkPath}?langue=en` : talkPath;
 }
 
 export function mandateOf(player: Player): string {

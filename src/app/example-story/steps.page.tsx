@@ -5,7 +5,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice, type NoticeProps } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { ActionButton, EndLinks } from './controls.component.tsx';
-import { steps, storyWords } from './messages.ts';
+import { recap, steps, storyWords } from './messages.ts';
 import { readProgress } from './progress.queries.ts';
 import { actions, nextAction, type Progress, type StoryAction } from './rules.ts';
 
@@ -36,6 +36,7 @@ export async function storyPage(visit: Visit, notice: NoticeProps | null): Promi
         {progress?.isStopped && <Notice kind="warning" text={w.stopped} />}
         {progress && isOver && !progress.isStopped && <Notice kind="info" text={w.finished} />}
         {progress && isOver && !progress.isStopped && <EndLinks visit={visit} />}
+        {progress && <Recap visit={visit} progress={progress} />}
         {progress && <Steps visit={visit} progress={progress} />}
         {(isOver || notice?.kind === 'error') && (
           <p>
@@ -45,6 +46,11 @@ export async function storyPage(visit: Visit, notice: NoticeProps | null): Promi
       </>
     ),
   });
+}
+
+function Recap({ visit: { lang }, progress }: Props): VNode | null {
+  const { outcome } = progress.states.budget;
+  return outcome && outcome !== 'skipped' ? <p class="lead">{recap(outcome.numbers)[lang]}</p> : null;
 }
 
 function Steps({ visit, progress }: Props): VNode {

@@ -1,61 +1,51 @@
-// What the territory's team prepares: its findings, its answers, a request for a letter, and what follows the label.
-import { commitmentsOf } from '#evidence/public.ts';
-import { newId } from '#kit/base/ids.ts';
-import type { Ctx } from '#kit/context/ctx.ts';
-import { civilDay } from '#kit/dates/instant.ts';
+// What the territory's team prepares: its texts, and a request for a letter.
+import { findCommitment } from '#evidence/public.ts';
+import { record } from '#journal/record.ts';
+import { ok } from '#kit/base/result.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { findCandidature } from '#label/candidature/candidatures/queries.ts';
 import { saveAnswer } from '#label/candidature/dossier/answers/actions.ts';
 import { findAnswer } from '#label/candidature/dossier/draft.queries.ts';
 import { inviteLetter, remindLetter } from '#label/candidature/letters/invitation.actions.ts';
+import { type AskedLine, askedLineOf, askedPromise } from '#label/candidature/letters/line.rules.ts';
 import { readModel } from '#label/candidature/letters/model/queries.ts';
 import { teamLetters } from '#label/candidature/letters/requests/queries.ts';
 import { signLetter } from '#label/candidature/letters/signing.actions.ts';
-import { savePlace, savePost, type TeamEdit } from '#label/candidature/plan/team/actions.ts';
-import { readBuilding } from '#label/candidature/plan/team/building.queries.ts';
-import { readLocalTeam } from '#label/candidature/plan/team/queries.ts';
 import { readDossierContent } from '#label/example/dossier.example.ts';
-import { publishEngagements } from '#label/held/follow-up/actions.ts';
+import { examplePlanId } from '#label/example/plan.example.ts';
 import { findScopeBySlug } from '#people/public.ts';
-import { moveFinding, removeFinding } from '#register/observatory/findings/actions.ts';
+import { moveFinding } from '#register/observatory/findings/actions.ts';
 import { keptFindings } from '#register/public.ts';
 import { leaderTitle } from './messages.ts';
+import { translatePlan } from './plan.example.ts';
 import { accepted, actingAs, freshKey, required } from './players.example.ts';
 import { isStoryBegun } from './progress.queries.ts';
-import {
-  applicationId,
-  applicationSlug,
-  applicationSubject,
-  buildingSlug,
-  suggestedLeader,
-  supporterName,
-  weakestFinding,
-} from './rules.ts';
+import { applicationId, applicationSlug, beginningSubject, partnersKey, supporterName } from './rules.ts';
 
-/** Makes room on the territory's page for the finding that the visitor keeps. */
+/** From then on, pages have the story's bar. */
 export async function beginStory(visit: Visit): Promise<void> {
   if (await isStoryBegun(visit.ctx)) return;
-  await accepted(removeFinding(await inTerritory(visit), weakestFinding, freshKey(visit)));
-}
-
-async function inTerritory(visit: Visit): Promise<Ctx> {
   const { ctx } = await actingAs(visit, 'territory-lead');
-  return {
-    ...ctx,
-    territory: required(await findScopeBySlug(ctx, 'territory', 'digital-grenoble'), 'NOT_FOUND'),
-  };
+  await record(ctx, { event: 'example.loaded', subject: beginningSubject }, async () => ok(null));
 }
 
-/** The first page takes three findings, so the visitor's goes before the chain. */
-export async function prepareDossier(visit: Visit): Promise<null> {
-  const ctx = await inTerritory(visit);
+/** The first page takes three findings, so the visitor's goes before the third. */
+async function raiseOwnFinding(visit: Visit): Promise<void> {
+  const lead = await actingAs(visit, 'territory-lead');
+  const territory = required(await findScopeBySlug(lead.ctx, 'territory', 'digital-grenoble'), 'NOT_FOUND');
+  const ctx = { ...lead.ctx, territory };
   const [third, own] = (await keptFindings(ctx)).slice(2);
-  if (own && third?.key === 'chain') await accepted(moveFinding(ctx, own.key, third.key, freshKey(visit)));
+  if (own && third?.kind === 'growth') await accepted(moveFinding(ctx, own.key, third.key, freshKey(visit)));
+}
+
+export async function prepareTalk(visit: Visit): Promise<null> {
+  await raiseOwnFinding(visit);
+  await translatePlan(visit);
   return translateAnswers(visit);
 }
 
 /** Writes in the visitor's language each answer that is still the example's. */
-async function translateAnswers(visit: Visit): Promise<null> {
+export async function translateAnswers(visit: Visit): Promise<null> {
   const { ctx, viewer } = await actingAs(visit, 'territory-lead');
   const { answers } = await readDossierContent();
   for (const [question, said] of Object.entries(answers)) {
@@ -66,6 +56,12 @@ async function translateAnswers(visit: Visit): Promise<null> {
     await accepted(saveAnswer(ctx, viewer, { slug: applicationSlug, ...answer }));
   }
   return null;
+}
+
+/** Null in an example that has no plan. */
+async function partnersLine({ ctx }: Visit): Promise<AskedLine | null> {
+  const commitment = await findCommitment(ctx, examplePlanId(partnersKey));
+  return commitment ? askedLineOf(commitment) : null;
 }
 
 /** Answers the supporter's personal link. Its secret is not stored, so a later click sends a reminder with a new one. */
@@ -80,6 +76,7 @@ export async function requestLetter(visit: Visit): Promise<string> {
     actor: 'nivosphere-fictive',
     email: 'direction@nivosphere.invalid',
     lang: visit.lang,
+    line: await partnersLine(visit),
   };
   const { secret } = earlier
     ? await accepted(remindLetter(ctx, viewer, { ...request, invitationId: earlier.invitationId }))
@@ -92,39 +89,13 @@ export async function signAsSupporter(visit: Visit, linkPath: string): Promise<v
   const { ctx, lang } = visit;
   const model = await readModel(ctx, required(await findCandidature(ctx, applicationSlug), 'NOT_FOUND'));
   const signatory = { signatoryName: 'Maëlle Exemple (fictive)', capacity: leaderTitle[lang] };
-  const text = { body: model.body[lang], promise: null, publication: 'published' } as const;
+  const line = await partnersLine(visit);
+  const text = {
+    body: model.body[lang],
+    promise: line && askedPromise(line),
+    publication: 'published',
+  } as const;
   const draft = { structureName: supporterName, ...signatory, ...text };
   const signing = { draft, basedOn: 0, lang, isListed: true, once: freshKey(visit) };
   await accepted(signLetter(ctx, linkPath.replace('/lettres/', ''), signing));
-}
-
-/** Publishes the pledges, and gives the local team's page its leader and its building. */
-export async function setUpLocalTeam(visit: Visit): Promise<void> {
-  const { ctx, viewer } = await actingAs(visit, 'territory-lead');
-  const pledges = await commitmentsOf(ctx, applicationSubject);
-  if (pledges.length > 0 && pledges.every(({ publishedAt }) => publishedAt === null))
-    await accepted(publishEngagements(ctx, viewer, { slug: applicationSlug, once: freshKey(visit) }));
-  const team = await readLocalTeam(ctx, applicationId);
-  const edit = (): TeamEdit => ({ candidatureId: applicationId, once: freshKey(visit) });
-  if (team.building === null) {
-    const { organisationId } = required(await findCandidature(ctx, applicationSlug), 'NOT_FOUND');
-    const name = (await readBuilding(ctx, organisationId, buildingSlug))?.actor.name;
-    const named = name ? { name, squareMetres: null, opening: null, provider: null, picture: null } : null;
-    await accepted(savePlace(ctx, edit(), { place: team.place ?? named, building: buildingSlug }));
-  }
-  if (team.posts.some((post) => post.isLeader)) return;
-  const answer = await findAnswer(ctx, applicationId, 'directeur');
-  const leader = {
-    id: newId(ctx.now()),
-    title: leaderTitle[visit.lang],
-    line: '',
-    isFilled: true,
-    since: civilDay(ctx.now()),
-    // A name is never guessed from a free text.
-    name: answer?.text.includes(suggestedLeader) ? `${suggestedLeader} (fictive)` : null,
-    portrait: null,
-    isLeader: true,
-    source: null,
-  };
-  await accepted(savePost(ctx, edit(), leader, leader.name !== null));
 }

@@ -1,16 +1,24 @@
-// The territory's perimeter, and a third finding for its page. An example that is in use keeps its own.
+// The territory's perimeter, and figures that do not add invented companies to real ones. An example that is in use keeps its own.
 import { readDossierContent } from '#label/example/dossier.example.ts';
-import { moveFinding, saveTitle } from '#register/observatory/findings/actions.ts';
+import { removeFinding, saveTitle } from '#register/observatory/findings/actions.ts';
 import { proposedFindings } from '#register/observatory/findings/proposals.queries.ts';
 import { titleOf } from '#register/observatory/findings/title.rules.ts';
 import { setPerimeter } from '#register/observatory/settings/actions.ts';
-import { weakestFinding } from '../example-story/rules.ts';
+import { savePage } from '#site/pages/actions.ts';
+import { findPage } from '#site/pages/queries.ts';
 import { isUnused } from './waiting.example.ts';
 import { type AddPart, saved, type Year } from './year.ts';
 
-const title = {
-  fr: 'Nos entreprises recrutent (chiffres fictifs)',
-  en: 'Our companies are hiring (fictitious figures)',
+/** Only the invented companies have headcounts, and the national list is invented, so the titles say so. */
+const titles = {
+  speciality: {
+    fr: 'La vallée des semi-conducteurs (chiffres fictifs)',
+    en: 'The valley of semiconductors (fictitious figures)',
+  },
+  growth: {
+    fr: 'Nos entreprises recrutent (chiffres fictifs)',
+    en: 'Our companies are hiring (fictitious figures)',
+  },
 };
 
 /** That of the story's application. */
@@ -20,13 +28,21 @@ export async function addPerimeter({ ctx, lead }: Year): Promise<number> {
   return 1;
 }
 
-/** Only the invented companies have headcounts, so the title says so. */
-export async function prepareGrowthFinding({ ctx }: Year): Promise<AddPart> {
-  const growth = (await proposedFindings(ctx)).find(({ key }) => key === 'growth-jobs');
-  if (!growth || !(await isUnused(ctx))) return async () => 0;
+export async function prepareFindings({ ctx, lead }: Year): Promise<AddPart> {
+  if (!(await isUnused(ctx))) return async () => 0;
+  const proposed = await proposedFindings(ctx);
   return async (joined) => {
-    await saved(saveTitle(joined, growth, titleOf(growth, title), null));
-    await saved(moveFinding(joined, growth.key, weakestFinding, 'example/year/findings'));
+    for (const key of ['cooperation-accelerator', 'chain'])
+      await saved(removeFinding(joined, key, `example/year/findings/${key}`));
+    for (const [kind, title] of Object.entries(titles)) {
+      const finding = proposed.find((one) => one.kind === kind);
+      if (finding) await saved(saveTitle(joined, finding, titleOf(finding, title), null));
+    }
+    for (const name of ['home', 'territory'] as const) {
+      const page = await findPage(joined, name);
+      const sections = page.content.sections.filter(({ kind }) => kind !== 'totals' && kind !== 'chain');
+      await saved(savePage(joined, lead, page, { ...page.content, sections }, `example/year/page/${name}`));
+    }
     return 1;
   };
 }

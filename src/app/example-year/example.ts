@@ -9,7 +9,7 @@ import { waitingWorkSubject } from '#people/core/demo.rules.ts';
 import { findScopeBySlug } from '#people/public.ts';
 import { loadBenchmarkExample } from '#register/directory/example/benchmark.example.ts';
 import { companiesById } from '#register/public.ts';
-import { addPerimeter, prepareGrowthFinding } from './case.example.ts';
+import { addPerimeter, prepareFindings } from './case.example.ts';
 import { addCompanies, addNeeds, addNotes, addTags } from './companies.example.ts';
 import { readContent, type YearContent } from './content.ts';
 import { addDelegation, addPressContact } from './delegation.example.ts';
@@ -40,11 +40,11 @@ const parts: Readonly<Record<string, PreparePart>> = {
   introductions: writing(addIntroductions),
   needs: writing(addNeeds),
   notes: writing(addNotes),
-  findings: prepareGrowthFinding,
+  benchmark: writing(({ ctx }) => loadBenchmarkExample(ctx)),
+  findings: prepareFindings,
   report: prepareReport,
   delegation: writing(addDelegation),
   press: writing(addPressContact),
-  benchmark: writing(({ ctx }) => loadBenchmarkExample(ctx)),
 };
 
 /**

@@ -29,7 +29,7 @@ const occupants = ['galerobo-fictive', 'nivosphere-fictive', 'sarclune-fictive']
 
 /** Answers the records added: 0 if the rehearsal is no longer a draft, and then there is no story. */
 export async function addStory({ ctx, lead }: Year): Promise<number> {
-  const answers = await writeStoryDossier(ctx, lead);
+  const answers = await writeStoryDossier(ctx, lead, buildingSlug);
   if (answers === 0) return 0;
   const events = [
     { event: 'actor.added', subject: `register/actor/${companyId(buildingSlug)}` },

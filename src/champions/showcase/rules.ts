@@ -1,3 +1,4 @@
+import { fictitiousMark } from '#kit/base/fictitious.ts';
 import {
   type Actor,
   type CompanyFact,
@@ -39,16 +40,6 @@ export interface Champion {
   /** Today's public ones. */
   readonly needs: readonly Need[];
   readonly searched: SearchedItem;
-}
-
-const fictitiousMark = /\s*\((?:entreprise )?(?:fictif|fictive|fictitious)\)/i;
-
-export function isFictitiousName(name: string): boolean {
-  return fictitiousMark.test(name);
-}
-
-export function withoutFictitiousMark(name: string): string {
-  return name.replace(fictitiousMark, '');
 }
 
 /** `facts` must hold no confidential one. A search also finds it by `otherWords`: its former names, its public tags. */

@@ -1,5 +1,7 @@
 // A block as HTML. Labels and values are text, so a drawing is its own alternative.
+
 import type { ComponentChildren, VNode } from 'preact';
+import { areAllFictitious } from '../base/fictitious.ts';
 import { addressIn, type Lang } from '../base/i18n.ts';
 import type { Block, BlockContent, BlockOf, Item, Row } from '../blocks/block.ts';
 import { timelineScale, yearsOf } from '../blocks/charts.ts';
@@ -7,6 +9,7 @@ import { dotsOf, dotsText } from '../blocks/dots.ts';
 import { cellText, itemText, periodText } from '../blocks/text.ts';
 import { valueText } from '../blocks/value.ts';
 import { DataTable } from './data-table.tsx';
+import { allFictitious, listedName } from './fictitious-name.tsx';
 
 interface DrawingProps<Content = BlockContent> {
   readonly block: Content & { readonly title?: string };
@@ -120,7 +123,11 @@ export function BlockDrawing({ block, ...props }: DrawingProps): VNode {
 
 type PropsOf<Kind extends Block['kind']> = DrawingProps<Extract<BlockContent, { kind: Kind }>>;
 
-function linked(text: string, path: string | undefined, { href, lang }: DrawingProps): ComponentChildren {
+function linked(
+  text: ComponentChildren,
+  path: string | undefined,
+  { href, lang }: DrawingProps,
+): ComponentChildren {
   return path ? <a href={href ? href(path) : addressIn(lang, path)}>{text}</a> : text;
 }
 
@@ -283,7 +290,8 @@ function Table({ block: { head, rows, title = '' }, lang }: PropsOf<'table'>): V
 function Profiles(props: PropsOf<'profiles'>): VNode {
   const { block, lang, imageAddress } = props;
   const List = block.isRanked ? 'ol' : 'ul';
-  return (
+  const isInvented = areAllFictitious(block.items.map(({ name }) => name));
+  const list = (
     <List class="block-profiles">
       {block.items.map(
         ({ name, initials, image, tone, badge, detail, text, textLang, facts = [], path }, rank) => (
@@ -303,7 +311,7 @@ function Profiles(props: PropsOf<'profiles'>): VNode {
             )}
             <div>
               <p>
-                <strong>{linked(name, path, props)}</strong>{' '}
+                <strong>{linked(listedName(name, isInvented), path, props)}</strong>{' '}
                 {badge && <span class="block-badge">{badge}</span>}
               </p>{' '}
               {detail && <p class="block-detail">{detail}</p>} {text && <p lang={textLang}>{text}</p>}{' '}
@@ -323,6 +331,12 @@ function Profiles(props: PropsOf<'profiles'>): VNode {
         ),
       )}
     </List>
+  );
+  return (
+    <>
+      {list}
+      {isInvented && <small class="muted">{allFictitious[lang]}</small>}
+    </>
   );
 }
 

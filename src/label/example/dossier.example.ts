@@ -11,7 +11,6 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { findTerritory } from '#register/public.ts';
 import { type Candidature, findCandidature } from '../candidature/candidatures/queries.ts';
-import type { CommitmentDraft } from '../candidature/commitments/commitment-form.rules.ts';
 import { reviseCommitment } from '../candidature/commitments/revision.actions.ts';
 import { dossierPledges } from '../candidature/council-note/queries.ts';
 import { saveAnswer } from '../candidature/dossier/answers/actions.ts';
@@ -22,10 +21,13 @@ import { registerCount } from '../candidature/dossier/figures/counts.queries.ts'
 import { saveGovernance } from '../candidature/dossier/governance/actions.ts';
 import { findGovernance } from '../candidature/dossier/governance/queries.ts';
 import { explainPieceBlank } from '../candidature/dossier/pieces/actions.ts';
+import { writePlan } from '../candidature/plan/store.actions.ts';
+import { storeLocalTeam } from '../candidature/plan/team/actions.ts';
 import { correctTitle } from '../corrections/actions.ts';
 import type { SeatGroup } from '../model/governance.rules.ts';
 import type { AnswerImage, Cover, DossierAsset } from '../model/rich-answer.rules.ts';
 import { addRehearsalNote } from './council-note.example.ts';
+import { examplePlanChanges, exampleTeam, readExamplePlan } from './plan.example.ts';
 
 type Shipped<Image> = Omit<Image, 'sha256'> & { readonly file: string };
 
@@ -34,6 +36,7 @@ export type Board = readonly Pick<SeatGroup, 'college' | 'seats' | 'holder' | 'p
 /** The shape of `example/dossier.json`. */
 interface Content {
   readonly slug: string;
+  readonly carrier: string;
   readonly about: Said;
   /** The SIREN of each EPCI. Together they hold every company of the directory. */
   readonly areas: readonly string[];
@@ -42,11 +45,10 @@ interface Content {
   /** By question. An answer stores one text: the French one, until the story is played in English. */
   readonly answers: Readonly<Record<string, Said>>;
   /** By indicator: what the directory counts for it, or an invented number. */
-  readonly figures: Readonly<Record<string, 'companies' | 'jobs' | number>>;
+  readonly figures: Readonly<Record<string, 'jobs' | number>>;
   readonly perimeter: Said;
   readonly sources: Readonly<Record<'counted' | 'invented', Said>>;
   readonly board: Board;
-  readonly pledges: readonly (Pick<CommitmentDraft, 'wording' | 'kind'> & { euros: number; years: number })[];
   readonly templateReason: string;
   readonly councilNote: string;
 }
@@ -56,6 +58,8 @@ interface Draft {
   readonly lead: Viewer;
   readonly candidature: Candidature;
   readonly content: Content;
+  /** The slug of the building's profile. */
+  readonly building: string;
 }
 
 const folder = new URL('../../../example/', import.meta.url);
@@ -74,15 +78,15 @@ export async function readDossierContent(): Promise<Content> {
 }
 
 /** Leaves only the question `directeur` and the council's resolution to add. Answers how many answers it wrote. */
-export async function writeStoryDossier(ctx: Ctx, lead: Viewer): Promise<number> {
+export async function writeStoryDossier(ctx: Ctx, lead: Viewer, building: string): Promise<number> {
   const content = await readDossierContent();
   const { slug } = content;
   const candidature = present(await findCandidature(ctx, slug), 'the example has its rehearsal');
   const { file, ...photo } = content.cover;
   const covered = await saveCover(ctx, candidature, { ...photo, sha256: await storeFile(ctx, file) });
   if (!covered.ok) return 0;
-  const draft = { ctx, lead, candidature, content };
-  for (const write of [describe, writeAnswers, enterFigures, composeBoard, replacePledges, withdrawWaiver])
+  const draft = { ctx, lead, candidature, content, building };
+  for (const write of [describe, writeAnswers, enterFigures, composeBoard, addPlan, withdrawWaiver])
     await write(draft);
   check(
     await explainPieceBlank(ctx, lead, { slug, slot: 'dossier-type', reason: content.templateReason, once }),
@@ -96,8 +100,8 @@ async function describe({ ctx, candidature, content }: Draft): Promise<void> {
   const request = {
     record: { kind: 'label/candidature', id, title, listedOn: path },
     action: 'corrected',
-    values: { title, carrier, about: content.about },
-    former: { aboutFr: about.fr },
+    values: { title, carrier: content.carrier, about: content.about },
+    former: { carrier, aboutFr: about.fr },
     reason,
     formPath: path,
     key: `${once}/description`,
@@ -176,24 +180,27 @@ async function composeBoard({ ctx, lead, candidature, content }: Draft): Promise
   check(await saveGovernance(ctx, lead, { slug: candidature.slug, content: { seats, means: {} }, version }));
 }
 
-/** The council's note asks for the new ones. */
-async function replacePledges({ ctx, lead, candidature, content }: Draft): Promise<void> {
-  const { id: candidatureId, carrier: owner } = candidature;
+/** It replaces the pledges. The draft was carried by the council, whose note asks for its two lines. */
+async function addPlan({ ctx, lead, candidature, content, building }: Draft): Promise<void> {
+  const { id: candidatureId, carrier: council } = candidature;
   const at = ctx.now();
-  const year = Number(civilDay(at).slice(0, 4));
-  const by = { candidatureId, reason, at, addedBy: `person/${lead.personId}` };
+  const firstYear = Number(civilDay(at).slice(0, 4)) - 1;
+  const writer = { candidatureId, at, addedBy: `person/${lead.personId}` };
+  const plan = await readExamplePlan();
+  const { file, width, height } = present(content.images[0], 'the dossier shows its building');
+  const picture = { sha256: await storeFile(ctx, file), width, height };
+  const team = exampleTeam(plan, { provider: council, firstYear, picture, building });
   const borrowed = await dossierPledges(ctx, candidatureId);
-  const event = {
-    event: 'council_note.saved',
-    subject: `label/draft/${candidatureId}`,
-  };
-  await record(ctx, event, async (tx) => {
-    for (const { id } of borrowed) await reviseCommitment(tx, { ...by, id, draft: null });
-    for (const { wording, kind, euros, years } of content.pledges) {
-      const draft = { wording, kind, owner, amountCents: BigInt(euros) * 100n, due: `${year + years}-12-31` };
-      await reviseCommitment(tx, { ...by, id: exampleId(`commitment/story/${kind}`), draft });
-    }
-    await addRehearsalNote(tx, { council: owner, project: content.councilNote });
+  const subject = `label/draft/${candidatureId}`;
+  const events = ['plan.changed', 'local_team.saved', 'council_note.saved'].map((event) => ({
+    event,
+    subject,
+  }));
+  await record(ctx, events, async (tx) => {
+    for (const { id } of borrowed) await reviseCommitment(tx, { ...writer, reason, id, draft: null });
+    check(await writePlan(tx, writer, examplePlanChanges(plan, council, firstYear)));
+    await storeLocalTeam(tx, candidatureId, team);
+    await addRehearsalNote(tx, { council, project: content.councilNote });
     return ok(null);
   });
 }

@@ -2,6 +2,8 @@
 
 import { readFile } from 'node:fs/promises';
 import { type JournalEvent, record } from '#journal/record.ts';
+import { wholeKey } from '#jury/public.ts';
+import { keptScore } from '#jury/reviews/scale.rules.ts';
 import { addAssignments } from '#jury/writes.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { exampleId } from '#kit/base/ids.ts';
@@ -21,6 +23,8 @@ import { acceptCompleteness } from '../examination/examination/completeness.acti
 import { answerInvitation, inviteExpert } from '../examination/jury/experts.actions.ts';
 import { placeDossier } from '../examination/jury/sessions.actions.ts';
 import { invitationsOf } from '../examination/scoring/expertise.queries.ts';
+import { giveReview, saveReview } from '../examination/scoring/review.actions.ts';
+import { sessionReviews } from '../examination/scoring/reviews.queries.ts';
 import type { CriterionReason } from '../model/advice.rules.ts';
 import { fileRehearsal } from '../rehearsal/actions.ts';
 import { waveWords } from '../rehearsal/messages.ts';
@@ -45,6 +49,8 @@ interface Content extends SharedMaterial {
   })[];
   readonly otherAnswers: readonly string[];
   readonly assignment: Said;
+  /** By expert: a score out of five for each criterion, and one reason. */
+  readonly reviews: readonly { expert: string; scores: Record<string, number>; reason: string }[];
   readonly opinion: Omit<OutsideOpinion, 'held_on'>;
   readonly reasons: readonly CriterionReason[];
 }
@@ -56,6 +62,10 @@ interface Application {
   readonly slug: string;
   readonly title: Said;
 }
+
+const session = 'repetition';
+/** That of the 2014 call. */
+const scoreScale = { min: 0, max: 5, step: 0.5 } as const;
 
 /** Answers how many were added. Their actions queue mail, which the caller must not let leave. */
 export async function addWaitingApplications(ctx: Ctx): Promise<number> {
@@ -90,7 +100,9 @@ export async function addWaitingApplications(ctx: Ctx): Promise<number> {
     if (awaits === 'office') continue;
     const application = { ctx, office, content, slug, title };
     await propose(application);
-    await (awaits === 'expert' ? assignToExpert : prepareDecision)(application);
+    const place = { session, candidature: slug, sirens: [], territories: [], needs: [] };
+    check(await placeDossier(ctx, office, place));
+    await (awaits === 'expert' ? assignTo(application, 'expert') : prepareDecision(application));
   }
   return content.applications.length;
 }
@@ -102,16 +114,12 @@ async function propose({ ctx, office, slug }: Application): Promise<void> {
   check(await proposeCandidature(ctx, office, { ...input, seen: '1', once: `${slug}/proposal` }));
 }
 
-async function assignToExpert({ ctx, office, content, slug }: Application): Promise<void> {
-  const session = 'repetition';
-  const expertId = exampleId('person/expert');
-  check(
-    await placeDossier(ctx, office, { session, candidature: slug, sirens: [], territories: [], needs: [] }),
-  );
+async function assignTo({ ctx, office, content, slug }: Application, expert: string): Promise<void> {
+  const expertId = exampleId(`person/${expert}`);
   check(await inviteExpert(ctx, office, { session, expertId, seen: 0, publicUrl: '' }));
   const invitation = present((await invitationsOf(ctx, expertId))[0], 'the expert was invited');
   const answer = { invitationId: invitation.id, answer: 'accepted', promises: 'yes' } as const;
-  check(await answerInvitation(ctx, await examplePerson(ctx, 'expert'), answer));
+  check(await answerInvitation(ctx, await examplePerson(ctx, expert), answer));
   const assignment = {
     dossier: present(await findCandidature(ctx, slug), 'the application was filed').id,
     expert: expertId,
@@ -126,7 +134,29 @@ async function assignToExpert({ ctx, office, content, slug }: Application): Prom
   await record(ctx, event, async (tx) => ok(await addAssignments(tx, 'label', [assignment], ctx.now())));
 }
 
-async function prepareDecision({ ctx, office, content, slug, title }: Application): Promise<void> {
+async function addReviews(application: Application): Promise<void> {
+  const { ctx, content } = application;
+  for (const { expert, scores, reason } of content.reviews) {
+    await assignTo(application, expert);
+    const viewer = await examplePerson(ctx, expert);
+    const reviews = await sessionReviews(ctx, exampleId(`session/${session}`));
+    const own = reviews.find(({ expertId }) => expertId === viewer.personId);
+    const { assignmentId } = present(own, 'the expert was assigned');
+    const criteria = Object.keys(scores);
+    const lines = [...criteria, wholeKey].map((criterion) => {
+      const points = scores[criterion];
+      const score = points === undefined ? null : keptScore(points, scoreScale);
+      return { criterion, score, reason, stance: 'score' as const, version: 0 };
+    });
+    const saved = await saveReview(ctx, viewer, assignmentId, lines);
+    check(saved);
+    if (saved.ok) check(await giveReview(ctx, viewer, assignmentId, { criteria, seen: saved.value.lines }));
+  }
+}
+
+async function prepareDecision(application: Application): Promise<void> {
+  const { ctx, office, content, slug, title } = application;
+  await addReviews(application);
   const { id } = present(await findCandidature(ctx, slug), 'the application was filed');
   const opinion = { ...content.opinion, held_on: civilDay(ctx.now()) };
   await record(ctx, { event: 'advice.given', subject: `label/candidature/${id}` }, async (tx) =>

@@ -1,5 +1,5 @@
 // The example's own territory in its fictitious network.
-import { isFictitiousName } from '#champions/public.ts';
+import { isFictitiousName } from '#kit/base/fictitious.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { mainOrganisation } from '#people/public.ts';

@@ -1,7 +1,7 @@
 // The figures that a territory without Totem sends: one row for each year.
 
-import { isFictitiousName } from '#champions/public.ts';
 import { parseDecimal } from '#kit/base/decimal.ts';
+import { isFictitiousName } from '#kit/base/fictitious.ts';
 import { saysNothing } from '#kit/base/unknown-words.ts';
 import type { ImportCell, ImportRow } from '#kit/imports/cells.ts';
 import type { ImportFile } from '#kit/imports/spec.ts';

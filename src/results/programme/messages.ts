@@ -19,6 +19,7 @@ export const programmeWords = {
   onCourse: { fr: 'Actions qui avancent comme prévu', en: 'Actions on course' },
   kept: { fr: 'Engagements tenus', en: 'Commitments kept' },
   paid: { fr: 'Aides versées', en: 'Awards paid' },
+  allFictitious: { fr: 'Ces territoires sont fictifs.', en: 'These territories are fictitious.' },
   paidFictitious: { fr: 'Aides versées (fictives)', en: 'Awards paid (fictitious)' },
 
   newlyListed: {

@@ -10,7 +10,7 @@ import { figuresText } from '../core/wording.component.ts';
 import { programmeWords } from './messages.ts';
 import { readProgrammeResults } from './queries.ts';
 import { allFigures, type ProgrammeResults } from './rules.ts';
-import { Territories, TerritoryResults } from './territories.component.tsx';
+import { Territories, TerritoryMap, TerritoryResults } from './territories.component.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -78,9 +78,12 @@ export async function programmeLayout(
       <div class="result-head">{parts.head}</div>
       {fault}
       {!period.isCurrent && tools}
-      <Territories visit={visit} results={results} />
-      <Cards visit={visit} cards={results.axes} />
+      <div class="result-opening">
+        <Cards visit={visit} cards={results.axes} />
+        <TerritoryMap visit={visit} results={results} />
+      </div>
       <OtherMoney visit={visit} results={results} />
+      <Territories visit={visit} results={results} />
       {period.isCurrent && tools}
       {parts.links}
       <TerritoryResults visit={visit} results={results} />

@@ -1,7 +1,9 @@
 import type { VNode } from 'preact';
+import { areAllFictitious, withoutFictitiousMark } from '#kit/base/fictitious.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
+import { listedName } from '#kit/ui/fictitious-name.tsx';
 import { paged } from '#kit/ui/paged.tsx';
 import { FranceMap } from '#network/parts.tsx';
 import { outlinesCredit } from '#register/public.ts';
@@ -38,13 +40,17 @@ function labelsText({ state, since }: LabelStatus, years: readonly string[], lan
   return state === 'held' ? text : `${text} (${resultWords.labelStates[lang][state]})`;
 }
 
-function TerritoryName({ visit, row }: { readonly visit: Visit; readonly row: TerritoryRow }): VNode {
+function isInvented({ territories }: ProgrammeResults): boolean {
+  return areAllFictitious(territories.map(({ name }) => name.fr));
+}
+
+function TerritoryName({ visit, results, row }: Props & { readonly row: TerritoryRow }): VNode {
   const { lang } = visit;
   const { key, name, label, href, labelYears = [] } = row;
   return (
     <>
       <RecordLink visit={visit} href={href}>
-        {name[lang]}
+        {listedName(name[lang], isInvented(results))}
       </RecordLink>{' '}
       {key !== '' && (
         <small>{label ? labelsText(label, labelYears, lang) : programmeWords.noLabel[lang]}</small>
@@ -79,7 +85,7 @@ function TerritoryTable({ visit, results, rows }: Props & { readonly rows: reado
         rows={[...rows, ...elsewhere]}
         {...(total.figures.length > 0 && { total })}
         columns={[
-          { head: w.territory, cell: (row) => <TerritoryName visit={visit} row={row} /> },
+          { head: w.territory, cell: (row) => <TerritoryName visit={visit} results={results} row={row} /> },
           ...columns,
         ]}
       />
@@ -127,6 +133,7 @@ function Comparison({ visit, results }: Props): VNode {
   return (
     <div class="stack" data-gap="small">
       <h2 id="territoires">{w.territories}</h2>
+      {isInvented(results) && <small class="muted">{programmeWords.allFictitious[lang]}</small>}
       <ul class="result-places">
         <li aria-hidden="true">
           <div>{w.territory}</div>
@@ -139,7 +146,7 @@ function Comparison({ visit, results }: Props): VNode {
           .map((one) => (
             <li key={one.row.key}>
               <div>
-                <TerritoryName visit={visit} row={one.row} />
+                <TerritoryName visit={visit} results={results} row={one.row} />
               </div>
               {measures.map((key) => (
                 <ComparedBar key={key} lang={lang} name={names[key]} compared={one[key]} />
@@ -158,21 +165,25 @@ function Comparison({ visit, results }: Props): VNode {
 export function Territories({ visit, results }: Props): VNode {
   if (results.territories.length === 0)
     return <p id="territoires">{programmeWords.noTerritory[visit.lang]}</p>;
-  const hasMap = results.network.territories.some((one) => one.departments.length > 0);
   return (
-    <section
-      class="result-territories panel"
-      aria-labelledby="territoires"
-      data-kind={hasMap ? 'with-map' : undefined}
-    >
-      {hasMap && (
-        <div class="result-map">
-          <FranceMap lang={visit.lang} network={results.network} />
-          <small lang="fr">{outlinesCredit}</small>
-        </div>
-      )}
+    <section class="panel" aria-labelledby="territoires">
       <Comparison visit={visit} results={results} />
     </section>
+  );
+}
+
+export function TerritoryMap({ visit: { lang }, results: { network } }: Props): VNode | null {
+  if (!network.territories.some((one) => one.departments.length > 0)) return null;
+  const isSaidOnce = areAllFictitious(network.territories.map(({ name }) => name[lang]));
+  const territories = network.territories.map((one) =>
+    isSaidOnce ? { ...one, name: { ...one.name, [lang]: withoutFictitiousMark(one.name[lang]) } } : one,
+  );
+  return (
+    <div class="result-map panel">
+      <FranceMap lang={lang} network={{ ...network, territories }} />
+      {isSaidOnce && <p>{programmeWords.allFictitious[lang]}</p>}
+      <small lang="fr">{outlinesCredit}</small>
+    </div>
   );
 }
 

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
-import { isFictitiousName, listCohorts, readShowcase, withoutFictitiousMark } from '#champions/public.ts';
+import { listCohorts, readShowcase } from '#champions/public.ts';
+import { isFictitiousName, withoutFictitiousMark } from '#kit/base/fictitious.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';

@@ -1,11 +1,13 @@
 // The public page of an announced candidature. The team's preview is the same markup.
 
 import type { VNode } from 'preact';
+import { areAllFictitious } from '#kit/base/fictitious.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { slugKey } from '#kit/base/slug-of.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { CopyLink } from '#kit/ui/copy-link.tsx';
+import { allFictitious, listedName } from '#kit/ui/fictitious-name.tsx';
 import { FigureRow } from '#kit/ui/record/figure-row.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { Logo } from '#register/parts.tsx';
@@ -235,6 +237,7 @@ function Champions({ visit: { lang, href }, shown }: Props): VNode | null {
 function Supporters({ visit: { lang, href }, shown }: Props): VNode | null {
   const { supporters, supporterCount, personalCount } = shown;
   if (supporterCount + personalCount === 0) return null;
+  const isInvented = areAllFictitious(supporters.map(({ name }) => name));
   return (
     <section aria-labelledby="soutiens">
       <h2 id="soutiens">{campaignWords.supporters[lang]}</h2>
@@ -243,11 +246,16 @@ function Supporters({ visit: { lang, href }, shown }: Props): VNode | null {
           {supporters.map(({ name, path, logo }) => (
             <li key={name}>
               <Logo name={name} logo={logo} size="medium" />
-              {path ? <a href={href(path)}>{name}</a> : <span>{name}</span>}
+              {path ? (
+                <a href={href(path)}>{listedName(name, isInvented)}</a>
+              ) : (
+                <span>{listedName(name, isInvented)}</span>
+              )}
             </li>
           ))}
         </ul>
       )}
+      {isInvented && <small class="muted">{allFictitious[lang]}</small>}
       {supporterCount > 0 && (
         <p class="answer-note">
           {letterWords.supportedBy[lang](supporterCount, supporterCount - supporters.length)}

@@ -1,6 +1,7 @@
 // Counts the findings of a territory. Only public organisations, links and figures are read from its directory.
 import { sql } from 'kysely';
 import { cached } from '#journal/public.ts';
+import { isFictitiousName } from '#kit/base/fictitious.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -139,19 +140,37 @@ async function laureatesFindings(
   });
 }
 
+/** The example's invented companies are not added to its real ones. */
+async function cooperationFindings(
+  ctx: Ctx,
+  measured: DirectoryMeasure,
+  { origins, withLargePartner, active }: Observatory,
+  counted: Counted,
+): Promise<Finding[]> {
+  const marked = countedRows(measured, await listedRows(ctx)).filter(({ name }) => isFictitiousName(name));
+  const invented = new Set(marked.length < active ? marked.map(({ id }) => id) : []);
+  const counts = [
+    ['research', new Set(origins.recherche.keys()).difference(invented).size],
+    ['accelerator', new Set(origins.incubateurs.keys()).difference(invented).size],
+  ] as const;
+  return [
+    ...counts.flatMap(([tie, count]) =>
+      cooperationFinding(tie, count, active - invented.size, counted, invented.size > 0),
+    ),
+    ...cooperationFinding('partner', withLargePartner, active, counted),
+  ];
+}
+
 export async function directoryFindings(ctx: Ctx): Promise<Finding[]> {
   const day = civilDay(ctx.now());
   const [measured, observatory] = await Promise.all([measureTerritory(ctx, day), readObservatory(ctx, day)]);
   const counted = { day, perimeter: perimeterName(measured.perimeter) };
-  const { origins, withLargePartner, active } = observatory;
   return [
     ...(await championsFindings(ctx, measured, observatory, counted)),
     ...(await laureatesFindings(ctx, measured, counted)),
     ...chainFinding(await chainCounts(ctx, measured), counted),
     ...growthFinding(jobsByYear(measured), counted),
-    ...cooperationFinding('research', origins.recherche.size, active, counted),
-    ...cooperationFinding('accelerator', origins.incubateurs.size, active, counted),
-    ...cooperationFinding('partner', withLargePartner, active, counted),
+    ...(await cooperationFindings(ctx, measured, observatory, counted)),
   ];
 }
 
