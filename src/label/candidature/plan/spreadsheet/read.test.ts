@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { xlsxOfSheets } from '#kit/formats/xlsx.ts';
 import { emptyPlan, importedPlan } from '../../../../../test/harness/import-plan.ts';
@@ -346,4 +347,21 @@ test('each question on a unit names its table', async () => {
   const { asked } = await importedPlan('Action;2027\nSalon;30000\n\nFinanceur;2027\nRégion;30000');
   const labels = asked.filter(({ name }) => name.startsWith('unit')).map(({ label }) => label.en);
   assert.match(labels.join(), /Action, Salon.*Financeur, Région/);
+});
+
+test('the plan of Getting started is imported without a question, in both languages', async () => {
+  for (const page of ['docs/GETTING-STARTED.md', 'docs/GETTING-STARTED.fr.md']) {
+    const file =
+      /cat > plan\.csv <<'(\w+)'\n(.*?)\n\1\n/s.exec(readFileSync(page, 'utf8'))?.[2] ?? assert.fail(page);
+    const { plan, questions } = await importedPlan(file);
+    assert.deepEqual(questions, []);
+    assert.deepEqual(
+      plan.actions.map(({ cost }) => cost.totalCents),
+      [300_000_00, 200_000_00],
+    );
+    assert.deepEqual(
+      plan.funding.map(({ funderKind }) => funderKind),
+      ['council', 'private'],
+    );
+  }
 });
