@@ -39,7 +39,7 @@ export const storyWords = {
     en: 'The application goes without this step.',
   },
   finished: { fr: 'Le parcours est terminé.', en: 'The story is complete.' },
-  ownFile: { fr: 'Importer votre propre tableur', en: 'Import your own spreadsheet' },
+  ownFile: { fr: 'Importer votre tableur', en: 'Import your spreadsheet' },
   otherRoles: { fr: 'Essayer les autres rôles', en: 'Try the other roles' },
   stopped: {
     fr: 'La candidature a été retirée ou refusée, ou son label a pris fin : le parcours s’arrête là.',
