@@ -5,7 +5,7 @@ import { loadExampleYear } from '#app/example-year/example.ts';
 import { listCohorts } from '#champions/public.ts';
 import { readShowcase } from '#champions/showcase/queries.ts';
 import { verifyAll } from '#journal/public.ts';
-import { isFictitiousName } from '#kit/base/fictitious.ts';
+import { isFictitiousName } from '#kit/formats/fictitious.ts';
 import { grantedLabels, labelsOn, publicCommitments } from '#label/public.ts';
 import { networkProgress, readNetwork } from '#network/public.ts';
 import { findScopeBySlug } from '#people/public.ts';

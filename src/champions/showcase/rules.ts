@@ -1,4 +1,4 @@
-import { fictitiousMark } from '#kit/base/fictitious.ts';
+import { fictitiousMark } from '#kit/formats/fictitious.ts';
 import {
   type Actor,
   type CompanyFact,

@@ -1,13 +1,13 @@
 // A block as HTML. Labels and values are text, so a drawing is its own alternative.
 
 import type { ComponentChildren, VNode } from 'preact';
-import { areAllFictitious } from '../base/fictitious.ts';
 import { addressIn, type Lang } from '../base/i18n.ts';
 import type { Block, BlockContent, BlockOf, Item, Row } from '../blocks/block.ts';
 import { timelineScale, yearsOf } from '../blocks/charts.ts';
 import { dotsOf, dotsText } from '../blocks/dots.ts';
 import { cellText, itemText, periodText } from '../blocks/text.ts';
 import { valueText } from '../blocks/value.ts';
+import { areAllFictitious } from '../formats/fictitious.ts';
 import { DataTable } from './data-table.tsx';
 import { allFictitious, listedName } from './fictitious-name.tsx';
 

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { fictitiousMark, withoutFictitiousMark } from '../base/fictitious.ts';
+import { fictitiousMark, withoutFictitiousMark } from '../formats/fictitious.ts';
 
 export const allFictitious = {
   fr: 'Tous ces noms sont fictifs.',

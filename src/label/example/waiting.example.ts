@@ -2,8 +2,7 @@
 
 import { readFile } from 'node:fs/promises';
 import { type JournalEvent, record } from '#journal/record.ts';
-import { wholeKey } from '#jury/public.ts';
-import { keptScore } from '#jury/reviews/scale.rules.ts';
+import { keptScore, wholeKey } from '#jury/public.ts';
 import { addAssignments } from '#jury/writes.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { exampleId } from '#kit/base/ids.ts';

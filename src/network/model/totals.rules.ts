@@ -1,6 +1,6 @@
 // The totals of a whole directory. Its summary and the office's reading both use this.
 
-import { isFictitiousName } from '#kit/base/fictitious.ts';
+import { isFictitiousName } from '#kit/formats/fictitious.ts';
 import { companyKinds, departmentOf, headcountIn } from '#register/public.ts';
 import { entryHeadcounts } from './directory.rules.ts';
 import type { Directory, Entry, Measure, Total } from './summary.rules.ts';

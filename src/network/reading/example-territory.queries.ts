@@ -1,7 +1,8 @@
 // The example's own territory in its fictitious network.
-import { isFictitiousName } from '#kit/base/fictitious.ts';
+
 import { exampleId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { isFictitiousName } from '#kit/formats/fictitious.ts';
 import { mainOrganisation } from '#people/public.ts';
 import type { Member } from '../model/member.rules.ts';
 import { withListedChampions } from '../model/totals.rules.ts';

@@ -1,8 +1,8 @@
 // The figures that a territory without Totem sends: one row for each year.
 
 import { parseDecimal } from '#kit/base/decimal.ts';
-import { isFictitiousName } from '#kit/base/fictitious.ts';
 import { saysNothing } from '#kit/base/unknown-words.ts';
+import { isFictitiousName } from '#kit/formats/fictitious.ts';
 import type { ImportCell, ImportRow } from '#kit/imports/cells.ts';
 import type { ImportFile } from '#kit/imports/spec.ts';
 import type { ProposedTerritory } from '#label/public.ts';

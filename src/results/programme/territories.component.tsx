@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
-import { areAllFictitious, withoutFictitiousMark } from '#kit/base/fictitious.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { areAllFictitious, withoutFictitiousMark } from '#kit/formats/fictitious.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
 import { listedName } from '#kit/ui/fictitious-name.tsx';

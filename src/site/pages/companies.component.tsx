@@ -1,9 +1,9 @@
 import type { VNode } from 'preact';
 import { listCohorts, readShowcase } from '#champions/public.ts';
-import { isFictitiousName, withoutFictitiousMark } from '#kit/base/fictitious.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { isFictitiousName, withoutFictitiousMark } from '#kit/formats/fictitious.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { ClosedTag, Logo, readRanking } from '#register/parts.tsx';
 import {

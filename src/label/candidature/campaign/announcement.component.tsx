@@ -1,10 +1,10 @@
 // The public page of an announced candidature. The team's preview is the same markup.
 
 import type { VNode } from 'preact';
-import { areAllFictitious } from '#kit/base/fictitious.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { slugKey } from '#kit/base/slug-of.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { areAllFictitious } from '#kit/formats/fictitious.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { CopyLink } from '#kit/ui/copy-link.tsx';
 import { allFictitious, listedName } from '#kit/ui/fictitious-name.tsx';

@@ -1,10 +1,10 @@
 // Counts the findings of a territory. Only public organisations, links and figures are read from its directory.
 import { sql } from 'kysely';
 import { cached } from '#journal/public.ts';
-import { isFictitiousName } from '#kit/base/fictitious.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { isFictitiousName } from '#kit/formats/fictitious.ts';
 import { isExact } from '#register/actors/change/split.rules.ts';
 import { keptByArguments } from '#register/actors/core/last-change.queries.ts';
 import { countIn, type ListedRow, listedRows } from '#register/actors/core/listed.queries.ts';
