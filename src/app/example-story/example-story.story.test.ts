@@ -231,7 +231,7 @@ story('the story starts in the table, and one button leads from each result to t
   const balanced = await closeGap(who, await press(who, short));
   const talk = assertShows(await press(who, balanced), 'budget', talkPath);
   assert.doesNotMatch(textsOf(talk, '#diapositive-plan-funders').join(), /120\sk€/);
-  talk.shows(recap([3_300_000_00, 900_000_00, 3_300_000_00]));
+  (await who.get(storyPath)).shows(recap([3_300_000_00, 900_000_00, 3_300_000_00]));
   const supporters = assertShows(await press(who, talk), 'support', applicationPath);
   supporters.shows('Nivosphère', allFictitious);
   const vote = assertShows(await press(who, supporters), 'vote', '/conseil/deliberations/');
