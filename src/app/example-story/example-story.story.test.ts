@@ -18,7 +18,6 @@ import { readExamplePlan } from '#label/example/plan.example.ts';
 import { readPlanProgress } from '#label/held/project/queries.ts';
 import { progressSums } from '#label/held/project/sums.rules.ts';
 import { storySubject } from '#people/public.ts';
-import { threadWords } from '#proof/thread/messages.ts';
 import { programmeFileShape } from '#results/core/file.rules.ts';
 import { moveTo } from '../../../test/harness/decision-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
@@ -209,7 +208,7 @@ async function assertEnding(world: World, who: Visitor): Promise<void> {
   const resolution = await adoptedResolution(world.ctx);
   const act = await who.get(`/conseil/deliberations/${resolution?.slug}`);
   act.shows(resultWords.names.fr);
-  assert.deepEqual(textsOf(act, '.commitment-head .badge'), [threadWords.voted.fr, threadWords.voted.fr]);
+  assert.deepEqual(textsOf(act, '.commitment-head'), [], 'the story publishes no commitment');
 }
 
 story('the story starts in the table, and one button leads from each result to the next', async (world) => {
