@@ -61,3 +61,19 @@ test('a tall drawing is set in strips of under a third of a page, which end betw
     String(tops),
   );
 });
+
+test('a busy server gives no DOCX that lacks its drawing', async () => {
+  const svg = '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 800 20"><circle r="9"/></svg>';
+  const block = { kind: 'picture', title: 'Carte', image: { svg }, alt: 'Un point', items: [] };
+  const head = { standard: 'ua-1', lang: 'fr', title: 'Essai', meta: [], footer: '', at: new Date(0) };
+  const letterhead = { logo: null, above: '', name: 'Totem', address: '', contact: '', footer: '' };
+  const results = await Promise.allSettled(
+    Array.from({ length: 10 }, () =>
+      renderDocx({ ...head, layout: 'designed', blocks: [{ kind: 'block', block }] }, letterhead),
+    ),
+  );
+  assert.ok(results.some(({ status }) => status === 'rejected'));
+  for (const result of results)
+    if (result.status === 'rejected') assert.match(result.reason.message, /IMAGE_BUSY/);
+    else assert.match(strFromU8(unzipSync(result.value)['word/document.xml']), /<wp:extent/);
+});

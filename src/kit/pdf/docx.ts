@@ -38,6 +38,9 @@ async function withBitmaps(document: DesignedDocument): Promise<DesignedDocument
       hasSiteFont: true,
       findsBreaks: true,
     });
+    // Such a file could be stored for good without its drawing, which a later try would give.
+    if (!made.ok && made.refusals.some((one) => one === 'IMAGE_BUSY' || one === 'IMAGE_TOO_COMPLEX'))
+      throw new Error(`A drawing was not converted for a DOCX: ${made.refusals.join()}`);
     if (!made.ok) return {};
     const { bytes, width, height, breaks } = made.value;
     images.set(sha256(bytes), bytes);
