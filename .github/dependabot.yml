@@ -19,7 +19,8 @@ updates:
         update-types: [minor, patch]
     ignore:
       - dependency-name: '@electric-sql/pglite'
-        versions: ['>=0.6.0']
+        versions: ['>=0.7.0']
+      - dependency-name: pglite-18
       - dependency-name: '@types/node'
         update-types: ['version-update:semver-major']
   - package-ecosystem: github-actions

@@ -30,6 +30,7 @@ import { benchLedgerBalances, benchLedgerCrash, benchLedgerHistories } from './l
 import { benchMailing } from './mailing.ts';
 import { benchManyPosts } from './many-posts.ts';
 import { benchMatching } from './matching.ts';
+import { benchMove } from './move.ts';
 import { benchNetwork } from './network.ts';
 import { benchPageViews } from './page-views.ts';
 import { benchPages } from './pages.ts';
@@ -68,6 +69,7 @@ const benches = {
   'search-quality': benchSearchQuality,
   'job-memory': benchJobMemory,
   'small-host': benchSmallHost,
+  move: benchMove,
   dossier: benchDossier,
   photos: benchPhotos,
   plan: benchPlan,

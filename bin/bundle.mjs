@@ -15,7 +15,13 @@ export const entryPoints = [
 ];
 
 /** These load native code, WebAssembly or data from their own folder. */
-const notBundled = ['@electric-sql/pglite', '@myriaddreamin/typst-ts-node-compiler', 'libxml2-wasm', 'sharp'];
+const notBundled = [
+  '@electric-sql/pglite',
+  '@myriaddreamin/typst-ts-node-compiler',
+  'libxml2-wasm',
+  'pglite-18',
+  'sharp',
+];
 const external = [...notBundled, 'esbuild', 'pg-native'];
 
 /** What a build needs in node_modules to run: those, and the packages whose data files it reads. */

@@ -3,10 +3,12 @@ import { randomUUID } from 'node:crypto';
 import { constants, existsSync, readdirSync } from 'node:fs';
 import { copyFile, mkdir, readdir, rename, rm, rmdir, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { wallClock } from '#kit/dates/clock.ts';
 import type { ConnectionSource } from '#kit/db/connection.ts';
 import { minimumFreeBytes, requireFreeBytes } from '#kit/db/disk-space.ts';
 import { migrationFiles } from '#kit/db/migrate.ts';
 import { openPgliteApart } from '#kit/db/pglite-source.ts';
+import { formerMajor } from '#kit/db/pglite-version.ts';
 import { createFolder, renameSynced, syncTree } from '#kit/files/sync.ts';
 
 /** A new database with the example and its reserve file, then the space that writes need. */
@@ -18,7 +20,60 @@ export function embeddedIn(dataFolder: string): string {
 
 export function hasEmbedded(dataFolder: string): boolean {
   const folder = embeddedIn(dataFolder);
-  return existsSync(folder) && readdirSync(folder).length > 0;
+  return existsSync(folder) ? readdirSync(folder).length > 0 : existsSync(movedIn(dataFolder));
+}
+
+export async function embeddedBytes(dataFolder: string): Promise<number> {
+  const folder = embeddedIn(dataFolder);
+  let bytes = 0;
+  for (const name of await readdir(folder, { recursive: true }).catch(() => []))
+    bytes += (await stat(join(folder, name)).catch(() => null))?.size ?? 0;
+  return bytes;
+}
+
+/** Opening a database writes to it, so this opens a copy of the closed one. `close` deletes the copy. */
+export async function openCopy(
+  dataFolder: string,
+): Promise<{ source: ConnectionSource; close(): Promise<void> }> {
+  const folder = `${embeddedIn(dataFolder)}.unfinished-${randomUUID()}`;
+  const remove = (): Promise<void> => rm(folder, { recursive: true, force: true });
+  try {
+    await copyTree(embeddedIn(dataFolder), folder);
+    const source = await openPgliteApart({ folder, template: null, unsynced: true, isSmallHost: true });
+    return { source, close: () => source.close().finally(remove) };
+  } catch (error) {
+    await remove();
+    throw error;
+  }
+}
+
+/** A whole and verified database, about to replace that of the former PostgreSQL. */
+function movedIn(dataFolder: string): string {
+  return join(dataFolder, 'database.moved');
+}
+
+/** Followed by the time of the move, in milliseconds. Not under `backups`, which may be on another disk. */
+const formerPrefix = `database.postgresql-${formerMajor}-`;
+
+/** Puts the folder that `write` makes in the place of the database, and answers that one's new name. */
+export async function replaceFormer(
+  dataFolder: string,
+  write: (folder: string) => Promise<void>,
+): Promise<string> {
+  await deleteUnfinished(embeddedIn(dataFolder));
+  // The earlier release may have written since this one was made.
+  await rm(movedIn(dataFolder), { recursive: true, force: true });
+  await inOneStep(movedIn(dataFolder), write);
+  const kept = join(dataFolder, formerPrefix + wallClock().getTime());
+  await renameSynced(embeddedIn(dataFolder), kept);
+  await finishMove(dataFolder);
+  return kept;
+}
+
+/** Also for a process that was killed between the two renamings. */
+export async function finishMove(dataFolder: string): Promise<void> {
+  if (!existsSync(embeddedIn(dataFolder)) && existsSync(movedIn(dataFolder)))
+    await renameSynced(movedIn(dataFolder), embeddedIn(dataFolder));
 }
 
 /** Creates the database as a copy of the template, and answers the migrations that it has. Null if the template does not fit. */
@@ -113,18 +168,25 @@ export async function keepCopyBefore(
   return folder;
 }
 
-const copyKeptMs = 35 * 86_400_000;
-
 /** These copies hold people who have been erased since, so they expire like backups. */
 export async function deleteOldUpgradeCopies(dataFolder: string, now: Date): Promise<void> {
+  const oldest = now.toTemporalInstant().subtract({ hours: 35 * 24 }).epochMilliseconds;
+  for (const name of existsSync(dataFolder) ? await readdir(dataFolder) : [])
+    if (name.startsWith(formerPrefix) && Number(name.slice(formerPrefix.length)) < oldest)
+      await rm(join(dataFolder, name), { recursive: true, force: true });
   const folder = join(dataFolder, 'backups');
   for (const name of existsSync(folder) ? await readdir(folder) : []) {
     const [, migration, unfinished] = /^before-([\w-]+)(\.unfinished-[\w-]+)?$/.exec(name) ?? [];
     if (!migration || !(await migrationFiles()).includes(`${migration}.sql`)) continue;
     const copy = join(folder, name);
-    if (unfinished || now.getTime() - (await stat(copy)).mtimeMs > copyKeptMs)
-      await rm(copy, { recursive: true, force: true });
+    if (unfinished || (await stat(copy)).mtimeMs < oldest) await rm(copy, { recursive: true, force: true });
   }
+}
+
+async function deleteUnfinished(folder: string): Promise<void> {
+  for (const name of await readdir(dirname(folder)))
+    if (name.startsWith(`${basename(folder)}.unfinished-`))
+      await rm(join(dirname(folder), name), { recursive: true, force: true, maxRetries: 3 });
 }
 
 async function inOneStep<T>(
@@ -133,9 +195,7 @@ async function inOneStep<T>(
   ownPrefix?: string,
 ): Promise<T> {
   const prefix = `${basename(folder)}.unfinished-`;
-  for (const name of await readdir(dirname(folder)))
-    if (name.startsWith(prefix))
-      await rm(join(dirname(folder), name), { recursive: true, force: true, maxRetries: 3 });
+  await deleteUnfinished(folder);
   // A new name each time: the child of a killed process may still be writing to the last one.
   const unfinished = join(dirname(folder), (ownPrefix ?? prefix) + randomUUID());
   const replaced = join(dirname(folder), prefix + randomUUID());

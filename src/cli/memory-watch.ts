@@ -109,8 +109,16 @@ const ownHeap: Heap = {
   },
 };
 
+let watchedBytes = Number.POSITIVE_INFINITY;
+
+/** The limit that `watchMemory` found. */
+export function hostBytes(): number {
+  return watchedBytes;
+}
+
 export function watchMemory(heap: number, hasEmbedded: boolean): void {
   const memory = memoryLimit(heap);
+  watchedBytes = memory;
   // A heap that was set too large for its container must not be filled.
   const limit = Math.min(heap, memory / 2);
   setRoomMaker(roomMaker(Math.min(heap, (memory / 2) * withBuffersFactor), ownHeap));

@@ -9,6 +9,24 @@ export const commandWords = {
   opening: { fr: 'Ouverture de la base…', en: 'Opening the database…' },
   creating: { fr: 'Création de la base…', en: 'Creating the database…' },
   migrating: { fr: (file: string) => `Mise à niveau : ${file}`, en: (file: string) => `Migrating: ${file}` },
+  reading: {
+    fr: 'Passage de la base à PostgreSQL 19, étape 1 sur 3 : lecture…',
+    en: 'Moving the database to PostgreSQL 19, step 1 of 3: reading…',
+  },
+  writing: {
+    fr: 'Étape 2 sur 3 : écriture de la nouvelle base…',
+    en: 'Step 2 of 3: writing the new database…',
+  },
+  comparing: {
+    fr: 'Étape 3 sur 3 : comparaison de toutes les lignes…',
+    en: 'Step 3 of 3: comparing every row…',
+  },
+  memoryShort: {
+    fr: (megabytes: number, needed: number) =>
+      `Le passage de la base à PostgreSQL 19 demande ${needed} Mo de mémoire, et Totem en a ${megabytes}. Rien n’a été modifié. Donnez-lui plus de mémoire pour un démarrage (--max-old-space-size compte pour la moitié), ou lancez « totem migrate » sur ce dossier depuis une machine plus grande.`,
+    en: (megabytes: number, needed: number) =>
+      `Moving the database to PostgreSQL 19 needs ${needed} MB of memory, and Totem has ${megabytes}. Nothing was changed. Give it more memory for one start (--max-old-space-size counts as half of it), or run "totem migrate" on this folder on a larger machine.`,
+  },
   copied: {
     fr: (folder: string) => `Copie de la base avant sa mise à niveau, gardée 35 jours : ${folder}`,
     en: (folder: string) => `Copy of the database before its upgrade, kept for 35 days: ${folder}`,

@@ -9,6 +9,7 @@ import { lockFolder } from '#kit/db/folder-lock.ts';
 import { appliedMigrations, isTemplateCopy, migrate, pendingMigrations } from '#kit/db/migrate.ts';
 import { startMaintenance } from '#kit/db/pglite-maintenance.ts';
 import { openSupervised, type SupervisedSource } from '#kit/db/pglite-supervisor.ts';
+import { folderMajor, formerMajor } from '#kit/db/pglite-version.ts';
 import { GuardedSource } from '#kit/db/restore-guard.ts';
 import { createFolder } from '#kit/files/sync.ts';
 import { loadTimeZone } from '#site/core/stored-settings.queries.ts';
@@ -16,11 +17,15 @@ import {
   createEmbedded,
   createFromTemplate,
   embeddedIn,
+  finishMove,
   hasEmbedded,
   keepCopyBefore,
+  openCopy,
   unfinishedRestoreIn,
 } from './embedded-folder.ts';
+import type { Io } from './io.ts';
 import { commandWords } from './messages.ts';
+import type { MoveStage } from './move-embedded.ts';
 
 export interface Opened {
   readonly source: ConnectionSource;
@@ -38,14 +43,15 @@ export interface Home extends Opened {
 
 /** `detail` is the migration's file, the folder of the copy kept before migrating, or why a vacuum failed. */
 export interface HomeStep {
-  readonly step: 'opening' | 'copied' | 'migrating' | 'vacuumFailed';
+  readonly step: 'opening' | MoveStage | 'copied' | 'migrating' | 'vacuumFailed';
   readonly detail: string | null;
   readonly isNewDatabase?: boolean;
 }
 
 export function sayStep({ step, detail }: HomeStep, lang: Lang): string {
   const w = inLang(commandWords, lang);
-  return step === 'opening' ? w.opening : w[step](detail ?? '');
+  const words = w[step];
+  return typeof words === 'string' ? words : words(detail ?? '');
 }
 
 /** Prints each step, but one line for all the migrations of a new database. */
@@ -68,6 +74,7 @@ export async function openHome(settings: Settings, tell: (line: HomeStep) => voi
   await createFolder(dataFolder);
   let created = false;
   const opened = await embedded(dataFolder, async () => {
+    await moveIfFormer(dataFolder, tell);
     created = !hasEmbedded(dataFolder);
     tell({ step: 'opening', detail: null, isNewDatabase: created });
     if (!created) return;
@@ -80,15 +87,20 @@ export async function openHome(settings: Settings, tell: (line: HomeStep) => voi
 }
 
 /** The same for a command that only reads: throws `NoDatabase` and creates nothing. */
-export async function openExistingHome(settings: Settings): Promise<Home> {
-  return migrated(await openAsItIs(settings), settings, () => {});
+export async function openExistingHome(settings: Settings, io: Pick<Io, 'lang' | 'err'>): Promise<Home> {
+  const move = (): Promise<void> =>
+    moveIfFormer(settings.dataFolder, (step) => io.err(sayStep(step, io.lang)));
+  return migrated(await openAsItIs(settings, move), settings, () => {});
 }
 
 /** An existing database, without migrating it. */
-export async function openAsItIs({ databaseUrl, dataFolder }: Settings): Promise<Opened> {
+export async function openAsItIs(
+  { databaseUrl, dataFolder }: Settings,
+  onceLocked: () => Promise<void> = async () => {},
+): Promise<Opened> {
   if (databaseUrl === null) {
     if (!hasEmbedded(dataFolder) && !unfinishedRestoreIn(dataFolder)) throw new NoDatabase(dataFolder);
-    return embedded(dataFolder, async () => {});
+    return embedded(dataFolder, onceLocked);
   }
   const opened = await onServer(databaseUrl);
   return closingOnError(opened.close, async () => {
@@ -115,12 +127,33 @@ async function onServer(url: string): Promise<Opened> {
   return { source, close: () => source.close() };
 }
 
+async function isFormer(dataFolder: string): Promise<boolean> {
+  return (await folderMajor(embeddedIn(dataFolder))) === formerMajor;
+}
+
+async function moveIfFormer(dataFolder: string, tell: (line: HomeStep) => void): Promise<void> {
+  if (!(await isFormer(dataFolder))) return;
+  const { moveEmbedded } = await import('./move-embedded.ts');
+  const kept = await moveEmbedded(
+    dataFolder,
+    (source) => migrateTelling(source, tell),
+    (step) => tell({ step, detail: null }),
+  );
+  tell({ step: 'copied', detail: kept });
+}
+
 async function embedded(dataFolder: string, onceLocked: () => Promise<void>): Promise<Opened> {
   const unlock = await lockFolder(dataFolder);
   return closingOnError(unlock, async () => {
     const unfinished = unfinishedRestoreIn(dataFolder);
     if (unfinished) throw new UnfinishedRestore(unfinished);
+    await finishMove(dataFolder);
     await onceLocked();
+    // A backup leaves it as it is, for the earlier release.
+    if (await isFormer(dataFolder)) {
+      const copy = await openCopy(dataFolder);
+      return { source: copy.source, close: () => copy.close().finally(unlock) };
+    }
     const source = await openSupervised({
       folder: embeddedIn(dataFolder),
       reserveFile: join(dataFolder, 'disk-reserve'),

@@ -9,7 +9,7 @@ import {
   UnfinishedRestore,
 } from '#kit/db/database-error.ts';
 import { FolderInUse } from '#kit/db/folder-lock.ts';
-import { embeddedMajor, OtherPostgresVersion } from '#kit/db/pglite-version.ts';
+import { embeddedMajor, OtherPostgresVersion, TooLittleMemory } from '#kit/db/pglite-version.ts';
 import { BasemapFault } from '#kit/http/basemap.ts';
 import { backupWords } from './backup/messages.ts';
 import { type CommandName, isCommand } from './command-options.ts';
@@ -58,7 +58,7 @@ const commands: { readonly [Name in CommandName]: Command<Name> } = {
     (await (await import('#council/public.ts')).checkStream(io.input, io.write)) === 0 ? 0 : 1,
   'funding export': async ({ settings, options }, { io }) =>
     (await import('./commands/funding-export.ts')).fundingExport(io, options, async () =>
-      (await import('./commands/export-open-data.ts')).reader(settings),
+      (await import('./commands/export-open-data.ts')).reader(settings, io),
     ),
   'label assign': async (_call, { io }) =>
     (await import('./commands/label.ts')).labelCommand(io, (await import('#label/public.ts')).assignInput),
@@ -130,6 +130,8 @@ export async function runCommand(call: Call, around: Surroundings): Promise<Exit
       return fail(io, 3, 'NEWER_DATABASE', w.newerDatabase(error.migrations.join(', ')));
     if (error instanceof OtherPostgresVersion)
       return fail(io, 1, 'POSTGRES_VERSION', w.otherPostgres(error.folder, error.found, embeddedMajor));
+    if (error instanceof TooLittleMemory)
+      return fail(io, 1, 'FAILED', w.memoryShort(error.megabytes, error.needed));
     const full = asDiskFull(error);
     if (full) return fail(io, 1, 'DISK_FULL', sayDiskFull(full, call.lang));
     if (error instanceof MigrationFailed) return fail(io, 1, 'FAILED', w.upgradeFailed(error.message));

@@ -74,6 +74,6 @@ test('a folder of another PostgreSQL version is refused, with the way out', asyn
   writeFileSync(file, '17\n');
   await assert.rejects(
     startApp({ dataFolder, args: ['--lang', 'en'] }),
-    /ended with 1.*written by PostgreSQL 17.*embeds PostgreSQL 18.*totem backup.*totem restore/s,
+    /ended with 1.*written by PostgreSQL 17.*embeds PostgreSQL 19.*totem backup.*totem restore/s,
   );
 });

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { setImmediate } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
@@ -7,6 +7,7 @@ import { type Connection, type ConnectionSource, preparedMark } from '#kit/db/co
 import { migrate, migrationFiles } from '#kit/db/migrate.ts';
 import { startEngine } from '#kit/db/pglite-engine.ts';
 import { openPglite, type PgliteSource, pgliteSource } from '#kit/db/pglite-source.ts';
+import { formerMajor } from '#kit/db/pglite-version.ts';
 import { openServer } from '#kit/db/server-source.ts';
 import { analyzeFilled, freshDatabase, postgresServer } from '../postgres/server.ts';
 import { keptIn } from './example-cache.ts';
@@ -141,9 +142,8 @@ async function keepingExitCode<T>(work: () => Promise<T>): Promise<T> {
 export async function preparedArchive(): Promise<string> {
   const names = await migrationFiles();
   const texts = await Promise.all(names.map((name) => readFile(new URL(name, migrations), 'utf8')));
-  return cachedArchive(`template-${sha256(texts.join('\n')).slice(0, 16)}`, blankArchive, (source) =>
-    migrate(source, fixedDate),
-  );
+  const key = sha256([await blankArchive(), ...texts].join('\n')).slice(0, 16);
+  return cachedArchive(`template-${key}`, blankArchive, (source) => migrate(source, fixedDate));
 }
 
 /** The archive of a database without any table, made once per version of PGlite: creating one takes seconds. */
@@ -151,6 +151,19 @@ export async function blankArchive(): Promise<string> {
   const manifest = new URL('../package.json', import.meta.resolve('@electric-sql/pglite'));
   const { version } = JSON.parse(await readFile(manifest, 'utf8')) as { version: string };
   return cachedArchive(`blank-${version}`, async () => null);
+}
+
+/** The same as a folder, made by the PGlite of releases 0.1 to 0.11. */
+export async function blankFormerFolder(): Promise<string> {
+  const folder = `${cache}blank-postgresql-${formerMajor}`;
+  if (existsSync(folder)) return folder;
+  const unfinished = `${folder}.${process.pid}`;
+  mkdirSync(unfinished, { recursive: true });
+  const { PGlite } = await import('pglite-18');
+  await keepingExitCode(async () => (await PGlite.create(unfinished)).close());
+  if (existsSync(folder)) rmSync(unfinished, { recursive: true });
+  else renameSync(unfinished, folder);
+  return folder;
 }
 
 /** The archive that `fill` makes of `template`, kept under this name. */

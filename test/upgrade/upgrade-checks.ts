@@ -8,6 +8,7 @@ import { promisify } from 'node:util';
 import { loadExample } from '#app/example.ts';
 import { listCohorts } from '#champions/public.ts';
 import { verifyAll } from '#journal/public.ts';
+import { embeddedMajor } from '#kit/db/pglite-version.ts';
 import { storySubject } from '#people/core/demo.rules.ts';
 import { cleanEnvironment, startApp } from '../browser/start-app.ts';
 import { until } from '../crash/restart-under-traffic.ts';
@@ -18,7 +19,7 @@ import { losses, read, withoutFileNames } from './answers.ts';
 import { assertAwardFigures } from './award-figures.ts';
 import { fixture, lostRows, postgresMajor, readSnapshot, type Snapshot } from './snapshot.ts';
 import { assertSplit, splitLists } from './split-lists.ts';
-import { upgraded } from './upgraded.ts';
+import { moved } from './upgraded.ts';
 
 const totem = fileURLToPath(new URL('../../bin/totem.mjs', import.meta.url));
 
@@ -68,8 +69,8 @@ interface Upgrade {
 }
 
 const checks: Readonly<Record<string, (upgrade: Upgrade) => Promise<void>>> = {
-  'the embedded PostgreSQL has the major version that wrote the data folder': async ({ snapshot, world }) =>
-    assert.equal(await postgresMajor(world.source), snapshot.postgres),
+  'the data folder has moved to today’s PostgreSQL': async ({ world }) =>
+    assert.equal(await postgresMajor(world.source), embeddedMajor),
   'every row keeps the value of every column': async ({ snapshot, world }) =>
     assert.deepEqual(await lostRows(world.source, snapshot), []),
   'the records are intact, and what the upgrade sealed bears its date': assertSeals,
@@ -100,7 +101,7 @@ export function testUpgrade(label: string): void {
 
 async function open(label: string, snapshot: Snapshot): Promise<Upgrade> {
   const dataFolder = filesFolder();
-  const world = await upgraded(snapshot, dataFolder);
+  const world = await moved(snapshot, dataFolder);
   const author = { kind: 'system', id: 'example', mandateId: null } as const;
   if (snapshot.content === 'example') await loadExample({ ...world.ctx, author }, () => {});
   return { label, snapshot, dataFolder, world };
@@ -160,9 +161,9 @@ export async function assertAnswers({ label, snapshot, world }: Omit<Upgrade, 'd
   for (const answer of split) await assertSplit(visitor, answer);
   for (const { path, cookie, shows = [], data } of snapshot.answers.filter((one) => !split.includes(one))) {
     const now = await read(visitor, path, cookie);
-    const moved = label === '2431bf4-example' ? movedTo[path] : countedApart[`${label} ${path}`];
+    const places = label === '2431bf4-example' ? movedTo[path] : countedApart[`${label} ${path}`];
     const pages = [now];
-    for (const other of [moved ?? []].flat()) pages.push(await read(visitor, other, cookie));
+    for (const other of [places ?? []].flat()) pages.push(await read(visitor, other, cookie));
     // The team's heading for the layers was above the directory's table of layers.
     if (path === '/acteurs') pages.push(await read(visitor, '/territoire/taxonomie', cookie));
     const text = pages.map((one) => one.page?.root.structuredText.replace(/\s+/g, ' ') ?? '').join(' ');

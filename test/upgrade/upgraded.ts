@@ -1,17 +1,46 @@
+import assert from 'node:assert/strict';
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { type AppParts, contextOf, createApp } from '#app/app.ts';
+import { moveEmbedded } from '#cli/move-embedded.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { nobody } from '#kit/context/viewer.ts';
 import type { ConnectionSource } from '#kit/db/connection.ts';
 import { migrate } from '#kit/db/migrate.ts';
 import { openPglite } from '#kit/db/pglite-source.ts';
 import { createDiskStore } from '#kit/files/disk-store.ts';
-import { blankArchive, cachedArchive } from '../harness/test-database.ts';
+import { blankArchive, blankFormerFolder, cachedArchive } from '../harness/test-database.ts';
 import { Visitor } from '../harness/visitor.ts';
 import { type World, worldOn } from '../harness/world.ts';
-import { createTables, migrationsOf, restore, type Snapshot, writeFiles } from './snapshot.ts';
+import { createTables, migrationsOf, postgresMajor, restore, type Snapshot, writeFiles } from './snapshot.ts';
 
-/** Rebuilds the release's data folder, and opens it with today's code. The caller closes `source`. */
+/** Rebuilds the release's data folder, with the PostgreSQL that the release embedded. */
+export async function writeReleasedFolder(snapshot: Snapshot, dataFolder: string): Promise<void> {
+  writeFiles(join(dataFolder, 'files'), snapshot);
+  const folder = join(dataFolder, 'database');
+  cpSync(await blankFormerFolder(), folder, { recursive: true });
+  const source = await openPglite({ folder, template: null, unsynced: true });
+  try {
+    assert.equal(await postgresMajor(source), snapshot.postgres);
+    await restore(source, snapshot);
+  } finally {
+    await source.close();
+  }
+}
+
+/** Moves that folder to today's PostgreSQL, and opens it with today's code. The caller closes `source`. */
+export async function moved(snapshot: Snapshot, dataFolder: string): Promise<World> {
+  await writeReleasedFolder(snapshot, dataFolder);
+  await moveEmbedded(
+    dataFolder,
+    (source) => migrate(source, new Date(snapshot.takenAt)),
+    () => {},
+  );
+  const source = await openPglite({ folder: join(dataFolder, 'database'), template: null, unsynced: true });
+  return worldAt(snapshot, source, dataFolder);
+}
+
+/** The same in less time: the release's rows are written straight into today's PostgreSQL. */
 export async function upgraded(snapshot: Snapshot, dataFolder: string): Promise<World> {
   writeFiles(join(dataFolder, 'files'), snapshot);
   const template = await releasedTables(snapshot);

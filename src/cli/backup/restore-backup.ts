@@ -39,7 +39,7 @@ export async function restoreBackup(
   from: ArchiveSource,
   manifest: Manifest,
   runStep: RunStep,
-  store: FileStore,
+  store: FileStore | null,
 ): Promise<RestoreReport> {
   const report: RestoreReport = { rows: 0, files: 0 };
   const targets = new Map(manifest.tables.map(({ name, columns }) => [name, `${name} (${columns})`]));
@@ -50,7 +50,7 @@ export async function restoreBackup(
       if (kind === 'tables' && target && !(bytes instanceof TemporaryFile)) {
         await runStep((connection) => connection.copy(target, bytes.toString()));
         for (let at = bytes.indexOf('\n'); at >= 0; at = bytes.indexOf('\n', at + 1)) report.rows += 1;
-      } else if (kind === 'files') {
+      } else if (kind === 'files' && store) {
         const content = bytes instanceof TemporaryFile ? streamOf(piecesOf(bytes)) : bytes;
         // Pages take a file's media type from the database.
         await store.put(key, content, 'application/octet-stream');

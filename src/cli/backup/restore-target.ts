@@ -1,15 +1,13 @@
 // The database that `totem restore` fills: a server's, or the data folder's.
 import { existsSync } from 'node:fs';
-import { cp, mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Settings } from '#app/settings.ts';
 import { type ConnectionSource, inTransaction } from '#kit/db/connection.ts';
 import { lockFolder } from '#kit/db/folder-lock.ts';
-import { openPgliteApart } from '#kit/db/pglite-source.ts';
 import { openServer } from '#kit/db/server-source.ts';
 import { portableSettings } from '#kit/db/table-dump.ts';
 import { createFolder } from '#kit/files/sync.ts';
-import { embeddedIn, hasEmbedded, restoreEmbedded } from '../embedded-folder.ts';
+import { embeddedIn, hasEmbedded, openCopy, restoreEmbedded } from '../embedded-folder.ts';
 import { backupSeriesOnServer, restoreOnServer } from './restore-on-server.ts';
 import type { Fill } from './restore-site.ts';
 import { backupSeriesIn, replaceableSchemas, TargetNotEmpty } from './unused-site.ts';
@@ -39,21 +37,15 @@ export async function replacedBackupSeries({ databaseUrl, dataFolder }: Settings
 
 /** Throws `TargetNotEmpty` for a site that is set up, and for a folder that cannot be read, which may be one. */
 async function readUnusedSite(dataFolder: string): Promise<{ readonly series: string | null }> {
-  const original = embeddedIn(dataFolder);
-  if (!existsSync(join(original, 'PG_VERSION'))) throw new TargetNotEmpty(dataFolder);
-  // Opening a database writes to it, and this one may be damaged, so a copy is opened.
-  const folder = await mkdtemp(`${original}.unfinished-`);
+  if (!existsSync(join(embeddedIn(dataFolder), 'PG_VERSION'))) throw new TargetNotEmpty(dataFolder);
   try {
-    await cp(original, folder, { recursive: true, dereference: true });
-    const source = await openPgliteApart({ folder, template: null, unsynced: true });
+    const { source, close } = await openCopy(dataFolder);
     return await inTransaction(source, async (connection) => {
       await replaceableSchemas(connection, dataFolder);
       return { series: await backupSeriesIn(connection, 'totem') };
-    }).finally(() => source.close());
+    }).finally(close);
   } catch (cause) {
     throw new TargetNotEmpty(dataFolder, { cause });
-  } finally {
-    await rm(folder, { recursive: true, force: true });
   }
 }
 

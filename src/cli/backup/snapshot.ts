@@ -1,7 +1,7 @@
 // The database as the server's own backup reads it. The embedded one has one connection, so a child process reads a copy.
 // A small host has no room for that process: the backup takes the connection, and requests wait until its rows are read.
 import { randomUUID } from 'node:crypto';
-import { readdir, rm, stat } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { endIdleProcess, makeRoomFor } from '#kit/base/job-process.ts';
 import { isSmallHost } from '#kit/base/memory-room.ts';
@@ -10,7 +10,7 @@ import { requireFreeBytes } from '#kit/db/disk-space.ts';
 import { openPgliteApart } from '#kit/db/pglite-source.ts';
 import { createFolder } from '#kit/files/sync.ts';
 import { snapshotsIn } from '../control.ts';
-import { copyEmbedded, embeddedIn } from '../embedded-folder.ts';
+import { copyEmbedded, embeddedBytes } from '../embedded-folder.ts';
 import type { Opened } from '../open-home.ts';
 import { spareBytes } from './stores.ts';
 
@@ -19,12 +19,7 @@ const backupMegabytes = 80;
 
 /** The disk space that `openSnapshot` takes. */
 export async function snapshotBytes(dataFolder: string, { kind }: ConnectionSource): Promise<number> {
-  if (kind === 'server' || isSmallHost()) return 0;
-  const folder = embeddedIn(dataFolder);
-  let bytes = 0;
-  for (const name of await readdir(folder, { recursive: true }).catch(() => []))
-    bytes += (await stat(join(folder, name)).catch(() => null))?.size ?? 0;
-  return bytes;
+  return kind === 'server' || isSmallHost() ? 0 : embeddedBytes(dataFolder);
 }
 
 export async function openSnapshot(dataFolder: string, live: ConnectionSource): Promise<Opened> {

@@ -108,10 +108,10 @@ function dropNamed(foreign: Set<string>, { bytes }: Entry): void {
   for (const [hash] of bytes.toString().matchAll(/[0-9a-f]{64}/g)) foreign.delete(hash);
 }
 
-async function* databaseEntries(
+export async function* databaseEntries(
   connection: Connection,
   now: Date,
-  report: BackupReport,
+  report: Pick<BackupReport, 'rows'>,
 ): AsyncGenerator<Entry> {
   const migrations = await appliedMigrations(connection);
   // Throws on a newer database, whose schemas this program may not know.

@@ -27,7 +27,7 @@ export async function exportOpenData(
   files: readonly OpenDataset[] = openDataFiles,
 ): Promise<ExitCode> {
   const w = inLang(commandWords, io.lang);
-  const { get, close } = await reader(settings);
+  const { get, close } = await reader(settings, io);
   await mkdir(folder, { recursive: true });
   const written: { file: string; bytes: number }[] = [];
   try {
@@ -74,9 +74,9 @@ export interface Reader {
 }
 
 /** The site without a socket, or the running Totem when it holds the embedded database. */
-export async function reader(settings: Settings): Promise<Reader> {
+export async function reader(settings: Settings, io: Io): Promise<Reader> {
   try {
-    const home = await openExistingHome(settings);
+    const home = await openExistingHome(settings, io);
     const parts: AppParts = {
       database: home.database,
       now: wallClock,

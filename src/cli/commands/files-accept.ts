@@ -8,7 +8,7 @@ import { keysContext } from '../signing-key.ts';
 
 /** `totem files accept`: ends the warning about files that are lost. */
 export async function acceptFilesCommand(settings: Settings, io: Io): Promise<ExitCode> {
-  const home = await openExistingHome(settings);
+  const home = await openExistingHome(settings, io);
   try {
     const place = placeOfFiles(settings);
     const missing = await acceptFileStore(keysContext(home, settings), place, settings.databaseUrl !== null);

@@ -29,7 +29,7 @@ export async function keysCommand(
   if (onlyWord === 'export') return exportKeyFile(settings.keyFile, io);
   const change = changeOf(args, date);
   if (change === 'usage' || change === 'badDate') return fail(io, 2, 'BAD_OPTIONS', w[change]);
-  const home = await openExistingHome(settings);
+  const home = await openExistingHome(settings, io);
   try {
     let ctx = keysContext(home, settings);
     if (settings.signingKey && change?.kind === 'replace-lost') ctx = await withoutUnusableKey(ctx);

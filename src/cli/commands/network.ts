@@ -50,7 +50,7 @@ function readOrder({
 
 async function run(settings: Settings, order: NetworkOrder): Promise<NetworkAnswer> {
   try {
-    return await asOperator(settings, async (ctx) => {
+    return await asOperator(settings, io, async (ctx) => {
       // Without a port: another instance may be listening on this one's default.
       const publicUrl = settings.publicUrl ?? 'http://localhost';
       const example = (await instanceContent(ctx.db)) === 'example';

@@ -18,16 +18,16 @@ export async function signInLinkCommand(
   const email = args.join(' ').trim().toLowerCase();
   if (!/^[^@\s]+@[^@\s]+$/.test(email)) return fail(io, 2, 'BAD_OPTIONS', w.addressNeeded);
   const publicUrl = settings.publicUrl ?? `http://localhost:${settings.port}`;
-  const links = await asOperator(settings, (ctx) => issuePersonalLinks(ctx, email, publicUrl, io.lang)).catch(
-    async (error: unknown) => {
-      const answer =
-        error instanceof FolderInUse
-          ? await askServer<PersonalLinks>(settings.dataFolder, io.lang === 'en' ? '/en' : '/', email)
-          : null;
-      if (answer === null) throw error;
-      return answer;
-    },
-  );
+  const links = await asOperator(settings, io, (ctx) =>
+    issuePersonalLinks(ctx, email, publicUrl, io.lang),
+  ).catch(async (error: unknown) => {
+    const answer =
+      error instanceof FolderInUse
+        ? await askServer<PersonalLinks>(settings.dataFolder, io.lang === 'en' ? '/en' : '/', email)
+        : null;
+    if (answer === null) throw error;
+    return answer;
+  });
   if (links.link === null && links.undelivered.length === 0)
     return fail(io, 1, 'UNKNOWN_ADDRESS', w.unknownAddress(email));
   if (io.json) {

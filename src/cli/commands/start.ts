@@ -21,8 +21,8 @@ export async function startCommand(
   const opening = openHome(settings, (step) => {
     say(step);
     if (step.isNewDatabase) firstStart.begin(waitingAddress);
-    // A new database's files are written first.
-    if (!(step.isNewDatabase && step.step === 'opening')) threadStarted.resolve();
+    // A new database's files are written first, and a move needs the memory.
+    if (step.step === (step.isNewDatabase ? 'migrating' : 'opening')) threadStarted.resolve();
   });
   // Loading code blocks this thread, so the database's must be started first.
   await Promise.race([threadStarted.promise, opening]);

@@ -70,7 +70,7 @@ export async function tokenCommand(call: Call<'token'>, io: Io): Promise<ExitCod
   const { settings } = call;
   const order = readOrder(call);
   if (typeof order === 'string') return fail(io, 2, 'BAD_OPTIONS', order);
-  const outcome = await asOperator(settings, (ctx) => runTokenOrder(ctx, order)).catch(
+  const outcome = await asOperator(settings, io, (ctx) => runTokenOrder(ctx, order)).catch(
     async (error: unknown) => {
       const isServed = error instanceof FolderInUse;
       const answer =

@@ -39,7 +39,7 @@ export async function verifyCheckpointCommand(settings: Settings, io: Io, file: 
     );
   }
   const read = readCheckpoint(saved);
-  const verdict = typeof read === 'string' ? verdictOf(read) : await ask(settings, saved);
+  const verdict = typeof read === 'string' ? verdictOf(read) : await ask(settings, io, saved);
   const message = sayCheckpointVerdict(verdict, io.lang).join(' ');
   const checkpoint = { ...verdict, message };
   if (verdict.result !== 'valid') {
@@ -63,9 +63,9 @@ async function firstBytes(input: Io['input']): Promise<Uint8Array> {
 }
 
 /** Opens the database, or asks the running server that holds the embedded one. */
-async function ask(settings: Settings, saved: Uint8Array): Promise<CheckpointVerdict> {
+async function ask(settings: Settings, io: Io, saved: Uint8Array): Promise<CheckpointVerdict> {
   try {
-    const home = await openExistingHome(settings);
+    const home = await openExistingHome(settings, io);
     const ctx = { db: readOnly(home.database), keyFile: keyFileOf(settings) };
     return await verifyCheckpoint(ctx, saved).finally(home.close);
   } catch (error) {

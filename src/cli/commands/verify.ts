@@ -28,7 +28,7 @@ type Verdicts = readonly [FullVerdict, BooksVerdict | undefined];
 /** `totem verify`: recomputes the journal's chain, the sealed records, the files and the books, and compares the database's definitions; exit 1 and the faults when one does not hold. */
 export async function verifyCommand(settings: Settings, io: Io): Promise<ExitCode> {
   const w = inLang(commandWords, io.lang);
-  const [full, books] = await ask(settings);
+  const [full, books] = await ask(settings, io);
   const { chain: verdict } = full;
   const intact = books?.intact === true && isIntact(full);
   if (io.json)
@@ -45,9 +45,9 @@ export async function verifyCommand(settings: Settings, io: Io): Promise<ExitCod
 }
 
 /** Opens the database, or, while a running Totem holds the embedded one, asks that Totem. */
-async function ask(settings: Settings): Promise<Verdicts> {
+async function ask(settings: Settings, io: Io): Promise<Verdicts> {
   try {
-    const home = await openExistingHome(settings);
+    const home = await openExistingHome(settings, io);
     try {
       // A server database may be verified from a machine that has none of the files. The verdict then says so.
       const files = settings.s3 || existsSync(settings.dataFolder) ? fileStoreOf(settings) : null;

@@ -8,6 +8,7 @@ import type { WorkerAnswer, WorkerOptions, WorkerRequest } from './pglite-messag
 import { querySnapshot } from './pglite-snapshot.ts';
 import { PreparedStatements } from './pglite-statements.ts';
 import { boundedTimers } from './pglite-timers.ts';
+import { folderMajor, formerMajor } from './pglite-version.ts';
 
 const int8 = 20;
 const date = 1082;
@@ -24,6 +25,18 @@ const settings = [
   'file_extend_method=write_zeros',
 ];
 
+const current = { PGlite, extensions: { unaccent, pg_trgm, btree_gist } };
+
+/** The two packages have the same interface, in types that TypeScript keeps apart. */
+async function formerPackage(): Promise<typeof current> {
+  const extensions = {
+    unaccent: (await import('pglite-18/contrib/unaccent')).unaccent,
+    pg_trgm: (await import('pglite-18/contrib/pg_trgm')).pg_trgm,
+    btree_gist: (await import('pglite-18/contrib/btree_gist')).btree_gist,
+  };
+  return { PGlite: (await import('pglite-18')).PGlite, extensions } as unknown as typeof current;
+}
+
 /** Starts the embedded database in this thread. Requests are answered one at a time, in order. `onCrash` must end the thread. */
 export async function startEngine(
   options: WorkerOptions,
@@ -33,15 +46,17 @@ export async function startEngine(
   const synced = options.unsynced || options.folder === null ? null : new SyncedFolder(options.folder);
   // Resident from the start, and the system caches the same files. The default is 128 MB.
   const buffers = `shared_buffers=${options.isSmallHost ? 16 : 48}MB`;
-  const database = await PGlite.create({
+  const isFormer = options.folder !== null && (await folderMajor(options.folder)) === formerMajor;
+  const engine = isFormer ? await formerPackage() : current;
+  const database = await engine.PGlite.create({
     dataDir: options.folder ?? 'memory://',
     ...(synced ? { fs: synced } : {}),
     startParams: [
       // `-F` turns `fsync` off.
-      ...PGlite.defaultStartParams.filter((one) => one !== '-F' || !synced),
+      ...engine.PGlite.defaultStartParams.filter((one) => one !== '-F' || !synced),
       ...[...settings, buffers].flatMap((setting) => ['-c', setting]),
     ],
-    extensions: { unaccent, pg_trgm, btree_gist, boundedTimers },
+    extensions: { ...engine.extensions, boundedTimers },
     // Both drivers must read these the same way: a bigint, and a civil date that no time zone can shift.
     parsers: { [int8]: (text: string) => BigInt(text), [date]: (text: string) => text },
     ...(template ? { loadDataDir: template } : {}),

@@ -1,6 +1,6 @@
 // Fills an empty database with dumped tables. Owning the database is enough: nothing here needs a superuser.
 import type { Connection } from './connection.ts';
-import { createMigrationTable, migrationText } from './migrate.ts';
+import { appliedMigrations, createMigrationTable, migrationText } from './migrate.ts';
 import { statementKeyChecks } from './statement-keys.ts';
 import { ownRelations, select, tablesOf } from './table-dump.ts';
 
@@ -37,7 +37,7 @@ export async function someTables(connection: Connection, except: readonly string
 }
 
 /**
- * Builds the tables of these migrations, empties them, and runs `copyRows` with triggers and foreign
+ * Runs those of these migrations that the database lacks, empties the tables, and runs `copyRows` with triggers and foreign
  * keys off, as the rows were checked when first written and come in any order. The foreign keys are then checked again.
  */
 export async function loadTables(
@@ -46,7 +46,8 @@ export async function loadTables(
   copyRows: () => Promise<void>,
 ): Promise<void> {
   await runStep((connection) => connection.exec(createMigrationTable));
-  for (const file of migrations)
+  const applied = await runStep(appliedMigrations);
+  for (const file of migrations.filter((name) => !applied.has(name)))
     await runStep(async (connection) => connection.exec(await migrationText(file)));
   const schemas = await schemasOf(migrations);
   const suspended = await runStep((connection) => checksOf(connection, schemas));
