@@ -19,7 +19,7 @@ import { hostBytes } from './memory-watch.ts';
 
 export type MoveStage = 'reading' | 'writing' | 'comparing';
 
-const neededMegabytes = 450;
+const neededMegabytes = 320;
 /** For the template, and for the log of the migrations. */
 const newDatabaseBytes = 80_000_000;
 
