@@ -15,7 +15,7 @@ import { smallDisk } from '../harness/small-disk.ts';
 import { fixture, lostRows, readSnapshot, rowsOf } from '../upgrade/snapshot.ts';
 import { writeReleasedFolder } from '../upgrade/upgraded.ts';
 
-const snapshot = readSnapshot(fixture('b9f855037-people-1.json.br'));
+const snapshot = readSnapshot(fixture('b9f855037-texts.json.br'));
 const dataFolder = filesFolder();
 await writeReleasedFolder(snapshot, dataFolder);
 const original = hashesIn(join(dataFolder, 'database'));
@@ -128,8 +128,8 @@ test('a move that is killed starts again, and keeps every row', async (t) => {
   t.after(() => source.close());
   assert.deepEqual(await lostRows(source, snapshot), []);
   // A restore would end the sessions, and record itself.
-  const tables = snapshot.tables.filter(({ name }) => /session|restor/.test(name));
-  assert.ok(tables.length >= 2);
+  const tables = snapshot.tables.filter(({ name }) => ['people.session', 'totem.site_state'].includes(name));
+  assert.equal(tables.length, 2);
   for (const table of tables)
     assert.equal((await rowsOf(source, table)).length, table.rows.length, table.name);
 });
