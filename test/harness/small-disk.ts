@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { rmSync, statfsSync, writeFileSync } from 'node:fs';
+import { appendFileSync, rmSync, statfsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
 import { filesFolder } from './files-folder.ts';
@@ -37,9 +37,12 @@ export async function smallDisk(t: TestContext, megabytes: number): Promise<Smal
     clear,
     leave: (left) => {
       clear();
-      const { bavail, blocks, bsize } = statfsSync(folder);
+      const { blocks, bsize } = statfsSync(folder);
       if (blocks * bsize > (megabytes + 1) * 1e6) throw new Error(`${folder} is not the small disk`);
-      writeFileSync(filler, Buffer.alloc(Math.max(0, bavail * bsize - left * 1e6)));
+      // In steps, since a running server may take space meanwhile.
+      const excess = (): number => statfsSync(folder).bavail * bsize - left * 1e6;
+      for (let bytes = excess(); bytes > 0; bytes = excess())
+        appendFileSync(filler, Buffer.alloc(Math.min(bytes, 2 ** 20)));
     },
   };
 }
