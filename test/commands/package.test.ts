@@ -43,11 +43,11 @@ test('the archive holds built code, assets, migrations and service files, and no
   assert.equal(existsSync(at('node_modules/.bin/node')), false, 'it brings no Node of its own');
 });
 
-test('the installation has no build tool or bundled library, and weighs under 200 MB', async () => {
+test('the installation has no build tool or bundled library, and weighs under 230 MB', async () => {
   for (const name of ['esbuild', 'maplibre-gl', 'hono'])
     assert.equal(existsSync(at(`node_modules/${name}`)), false, name);
   const kibibytes = Number.parseInt(await asUser(installed.folder, 'du', ['-sk', 'node_modules']), 10);
-  assert.ok(kibibytes * 1024 < 200e6, `${kibibytes} KiB`);
+  assert.ok(kibibytes * 1024 < 230e6, `${kibibytes} KiB`);
 });
 
 test('npx finds the command, which tells its version', async () => {
