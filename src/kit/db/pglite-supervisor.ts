@@ -24,6 +24,8 @@ export interface SupervisorOptions {
   readonly silenceMaxMs?: number;
 }
 
+/** Since PostgreSQL 19, a read may add a page to a table's visibility map. */
+const readBytes = 1_000_000;
 const restartEveryMs = 5_000;
 const statementAtStopMs = 10_000;
 const readOnlyTransaction = '25006';
@@ -134,6 +136,7 @@ class Supervisor implements SupervisedSource {
   async #followFreeSpace(connection: Connection): Promise<void> {
     const free = freeBytes(this.#folder);
     this.#reserve.restore(free);
+    if (free < readBytes) this.#reserve.releaseIfNeeded();
     const readOnly = free < minimumFreeBytes && !Atomics.load(this.#shared, sharedSlots.lastSpaceAllowed);
     if (readOnly === this.#isReadOnly) return;
     await connection.exec(`set default_transaction_read_only = ${readOnly}`);
