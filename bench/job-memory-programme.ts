@@ -10,9 +10,11 @@ import { nameOf, sirenOf } from './import-file.ts';
 import type { ListFile, ListPlace } from './job-memory-people.ts';
 import type { Browsers } from './job-memory-site.ts';
 
+/** Its manager is the organisation of the same name, or else the last one offered. */
 export async function openEnvelope(lead: Visitor, name = 'Fonds'): Promise<void> {
   const path = '/financements/enveloppes/nouvelle';
   const managers = (await lead.get(path)).root.querySelectorAll('[name=manager] option');
+  const manager = managers.find((one) => one.text === name) ?? managers.at(-1);
   const opened = await fills(lead, path, {
     nameFr: name,
     axis: 'other',
@@ -23,26 +25,26 @@ export async function openEnvelope(lead: Visitor, name = 'Fonds'): Promise<void>
     funder: 'Bench',
     siret: rehearsalSirets[0],
     iban: rehearsalIbans[0],
-    manager: managers.at(-1)?.getAttribute('value') ?? '',
+    manager: manager?.getAttribute('value') ?? '',
   });
   assert.equal(opened.status, 200, opened.text);
 }
 
-async function inviteApplicant({ signInAgain }: Browsers): Promise<Visitor> {
+/** The first person of a new organisation, signed in. */
+async function invite({ signInAgain }: Browsers, name: string, kind: string, role: string): Promise<Visitor> {
   const lead = await signInAgain();
-  const name = 'Ruche';
-  const email = 'ruche@exemple.invalid';
+  const email = `${name.toLowerCase()}@exemple.invalid`;
   await lead.submit(await lead.get('/mandats/organisation'), 'Ajouter l’organisation', {
     'Nom de l’organisation': name,
-    'Type d’organisation': 'applicant',
+    'Type d’organisation': kind,
   });
   const form = await lead.get('/mandats/nouveau');
   const option = form.root.querySelectorAll('option').find((one) => one.text === name);
   const invited = await lead.submit(form, 'Envoyer l’invitation', {
     'Adresse électronique': email,
-    'Prénom et nom': 'Ada (fictive)',
+    'Prénom et nom': `Ada ${name} (fictive)`,
     Organisation: option?.getAttribute('value') ?? '',
-    Rôle: 'beneficiary',
+    Rôle: role,
   });
   invited.withStatus(200);
   return signInAgain(email);
@@ -50,11 +52,11 @@ async function inviteApplicant({ signInAgain }: Browsers): Promise<Visitor> {
 
 /** An accelerator lists its startups once it has accepted its award. */
 async function fundAccelerator(browsers: Browsers): Promise<ListPlace> {
-  const { lead } = browsers;
-  const sender = await inviteApplicant(browsers);
+  const sender = await invite(browsers, 'Ruche', 'applicant', 'beneficiary');
+  const manager = await invite(browsers, 'Tickets', 'fund_manager', 'fund_manager');
   const year = new Date().getFullYear();
-  await openEnvelope(lead, 'Tickets');
-  await saves(lead, '/financements/enveloppes/tickets/appel', {
+  await openEnvelope(browsers.lead, 'Tickets');
+  await saves(manager, '/financements/enveloppes/tickets/appel', {
     titleFr: 'Tickets',
     purpose: 'accelerator',
     equity: 'yes',
@@ -72,7 +74,7 @@ async function fundAccelerator(browsers: Browsers): Promise<ListPlace> {
     attests: 'yes',
   });
   const [path = ''] = filed.path.split('?');
-  await saves(lead, `${path}/proposition`, {
+  await saves(manager, `${path}/proposition`, {
     'tranche-1-amount': '1000',
     'tranche-1-day': `${year + 1}-01-01`,
     'tranche-1-condition': 'Signature',
@@ -82,7 +84,7 @@ async function fundAccelerator(browsers: Browsers): Promise<ListPlace> {
     stake: '20',
     finalReportOn: `${year + 5}-01-01`,
   });
-  await saves(lead, `${path}/attribution`, { act: 'Acte', reasons: 'Utile.' });
+  await saves(manager, `${path}/attribution`, { act: 'Acte', reasons: 'Utile.' });
   await saves(sender, `${path}/convention`, { iban: rehearsalIbans[1], attests: 'yes' });
   return { path: `${path}/start-up`, sender };
 }
