@@ -353,8 +353,8 @@ export const previewWords = {
 
 export const storedImportWords = {
   fileHint: {
-    fr: 'Excel, ODS ou CSV. 2 Mo et 1 000 lignes au plus.',
-    en: 'Excel, ODS or CSV. At most 2 MB and 1,000 rows.',
+    fr: 'Excel, ODS ou CSV, de 10 Mo au plus.',
+    en: 'Excel, ODS or CSV, up to 10 MB.',
   },
   earlier: { fr: 'Imports précédents', en: 'Earlier imports' },
   date: { fr: 'Date', en: 'Date' },
