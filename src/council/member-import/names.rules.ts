@@ -1,12 +1,15 @@
 // When two names may be one person's. Whoever is not found in a renewal's file loses their access, so this errs towards asking.
 import { recentResults } from '#kit/base/recent-results.ts';
 import { plainWords } from '#kit/base/text.ts';
-import { fullName, isFullerName, nameKey } from '#kit/imports/person-names.ts';
+import { fullName, isFullerKey, nameKey } from '#kit/imports/person-names.ts';
 import { errorsAllowed, letterDistance } from '#sirene/public.ts';
 
 const particle = /^(?:m|mme|de|du|des|d|l|le|la|saint|sainte|st|van|von|ben|el|al|da|di)$/;
 
 interface Parts {
+  readonly key: string;
+  /** The key's letters, sorted. */
+  readonly letters: string;
   readonly words: readonly string[];
   /** Those of the last word, which is the surname unless the name is written the other way. */
   readonly surname: readonly string[];
@@ -18,9 +21,16 @@ function wordsOf(text: string): string[] {
     .filter((word) => word !== '' && !particle.test(word));
 }
 
+/** Each name of a list is compared with every other. */
+const recentParts = recentResults<Parts>(4000);
+
 function partsOf(name: string): Parts {
-  const bare = fullName('', name.replace(/\(.*?\)/g, '').trim());
-  return { words: wordsOf(bare), surname: wordsOf(bare.split(' ').at(-1) ?? '') };
+  return recentParts(name, () => {
+    const key = nameKey(name);
+    const letters = [...key.replaceAll(' ', '')].sort().join('');
+    const bare = fullName('', name.replace(/\(.*?\)/g, '').trim());
+    return { key, letters, words: wordsOf(bare), surname: wordsOf(bare.split(' ').at(-1) ?? '') };
+  });
 }
 
 function isAlike(one: string, other: string): boolean {
@@ -31,25 +41,17 @@ function isAlike(one: string, other: string): boolean {
   return one === other || (!/\d/.test(one + other) && letterDistance(one, other, allowed) <= allowed);
 }
 
-/** Each name of a list is compared with every other. */
-const recentKeys = recentResults<string>(4000);
-
-function keyOf(name: string): string {
-  return recentKeys(name, () => nameKey(name));
-}
-
 export function isSameName(one: string, other: string): boolean {
-  return keyOf(one) === keyOf(other);
+  return partsOf(one).key === partsOf(other).key;
 }
 
 /** The same name with more or fewer words, other spaces or a typing error. */
 export function isVariantName(one: string, other: string): boolean {
-  if (isSameName(one, other) || isFullerName(one, other)) return true;
-  const letters = (name: string): string => [...nameKey(name).replaceAll(' ', '')].sort().join('');
-  if (!/\d/.test(one) && letters(one) === letters(other)) return true;
-  const [short = [], long = []] = [partsOf(one).words, partsOf(other).words].sort(
-    (a, b) => a.length - b.length,
-  );
+  const first = partsOf(one);
+  const second = partsOf(other);
+  if (first.key === second.key || isFullerKey(first.key, second.key)) return true;
+  if (!/\d/.test(one) && first.letters === second.letters) return true;
+  const [short = [], long = []] = [first.words, second.words].sort((a, b) => a.length - b.length);
   const isFound = (word: string): boolean =>
     long.some(
       (to) =>

@@ -17,8 +17,12 @@ export function nameKey(name: string): string {
 
 /** Whether one name is the other with more words, as « Lise Orvanne-Estival » and « Lise Orvanne ». They may be one person. */
 export function isFullerName(one: string, other: string): boolean {
+  return isFullerKey(nameKey(one), nameKey(other));
+}
+
+export function isFullerKey(one: string, other: string): boolean {
   const [short = [], long = []] = [one, other]
-    .map((name) => nameKey(name).split(' '))
+    .map((key) => key.split(' '))
     .sort((a, b) => a.length - b.length);
   return short.length > 1 && short.length < long.length && short.every((word) => long.includes(word));
 }
