@@ -1,4 +1,4 @@
-// The time from a save to the reloaded page under `npm run dev` (target: 5 s). Options: RUNS (3), PAUSE_MS between saves (5000).
+// The time from a save to the reloaded page under `npm run dev` (targets: 1 s for a style sheet or an island, 4 s for the rest). Options: RUNS (3), PAUSE_MS between saves (5000).
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
 import { launchChromium } from '../test/browser/chromium.ts';

@@ -7,7 +7,9 @@ const stopMaxMs = 2000;
 
 /**
  * @typedef {object} Servers
+ * @property {(packages: string[]) => void} prepare Starts the next server's process, which loads these packages and waits.
  * @property {() => Promise<boolean>} start True once it serves, false if it ends first.
+ * @property {() => boolean} updateAssets False if no server is serving.
  * @property {() => Promise<void>} stop
  */
 
@@ -20,6 +22,8 @@ const stopMaxMs = 2000;
 export function createServers(buildFolder, { args, env }, onExit) {
   /** @type {Child | null} */
   let running = null;
+  /** @type {Child | null} */
+  let next = null;
   let isServing = false;
   /** @type {(isServing: boolean) => void} */
   let settle = () => {};
@@ -39,14 +43,22 @@ export function createServers(buildFolder, { args, env }, onExit) {
     settle(false);
     return stopped;
   };
-  const start = () => {
-    const server = fork(new URL('server.mjs', import.meta.url), [buildFolder, ...args, ...samePort], {
+  /** @param {string[]} packages */
+  const prepare = (packages) => {
+    if (next && isAlive(next)) return;
+    next = fork(new URL('server.mjs', import.meta.url), [buildFolder, ...packages], {
       env,
       // Fewer garbage collections while the code loads.
       execArgv: [...process.execArgv, '--min-semi-space-size=64', '--max-semi-space-size=64'],
       stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
     });
+  };
+  const start = () => {
+    prepare([]);
+    const server = next;
+    next = null;
     running = server;
+    server.send([...args, ...samePort]);
     createInterface(server.stdout).on('line', (line) => {
       process.stdout.write(`${line}\n`);
       const port = /: http:\/\/localhost:(\d+)$/.exec(line)?.[1];
@@ -62,7 +74,8 @@ export function createServers(buildFolder, { args, env }, onExit) {
     });
     return untilServing();
   };
-  return { start, stop };
+  const updateAssets = () => isServing && running?.connected === true && running.send('assets');
+  return { prepare, start, stop, updateAssets };
 }
 
 /** @type {(child: Child) => boolean} */

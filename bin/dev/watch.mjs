@@ -1,54 +1,56 @@
-// Bundles the program for `npm run dev`, and again at each save, with esbuild's watch.
-import { readdirSync } from 'node:fs';
+// Tells `npm run dev` which files were saved. esbuild's own watch polls, and can take two seconds to notice.
+import { readdirSync, statSync, watch } from 'node:fs';
 import { join } from 'node:path';
-import { context } from 'esbuild';
-import { scriptOptions } from '../build-scripts.mjs';
 
 /** The program reads many of their files without importing them: style sheets, islands, layouts and data. */
 const watchedFolders = ['src', 'migrations', 'templates', 'example', 'docs/guides'];
 /** Hidden files, editors' own files, tests, and the READMEs of the modules. */
-const ignored = /^[.#]|(~|\.(swp|tmp|test\.ts))$|^README\.md$/;
+const ignored = /^[.#]|(~|\.(swp|tmp|test\.ts))$|^(README\.md|4913)$/;
 /** Saves closer together than this count as one. */
-const quietMs = 100;
+const quietMs = 50;
 
 /**
- * Writes `start.js` in `folder`. `onBuilt` is told whether each build succeeded; esbuild prints the errors.
- * @type {(root: string, folder: string, onBuilt: (hasSucceeded: boolean) => Promise<void>) => Promise<void>}
+ * Calls `onSaved` at once with no path, then with the full paths saved since its last call, once that call has ended.
+ * @type {(root: string, onSaved: (paths: string[]) => Promise<void>) => void}
  */
-export async function watchProgram(root, folder, onBuilt) {
-  const options = scriptOptions(folder, { start: 'src/start.ts' });
-  /** @type {import('esbuild').Plugin} */
-  const development = {
-    name: 'development',
-    setup: ({ onResolve, onLoad, onEnd }) => {
-      onResolve({ filter: /build-assets\.ts$/, namespace: 'file' }, () => ({
-        path: 'assets',
-        namespace: 'dev',
-      }));
-      onLoad({ filter: /./, namespace: 'dev' }, () => ({
-        contents: `import { buildAssets as build } from './src/kit/http/build-assets.ts';
-          import { readableBuild, withReload } from './bin/dev/assets.mjs';
-          export const buildAssets = (entry) => withReload(build(entry, readableBuild));`,
-        resolveDir: root,
-        ...pathsToWatch(root),
-      }));
-      onEnd(({ errors }) => onBuilt(errors.length === 0));
-    },
+export function watchSources(root, onSaved) {
+  const saved = new Set();
+  /** @type {Map<string, import('node:fs').FSWatcher>} */
+  const watchers = new Map();
+  let lastCall = onSaved([]);
+  let timer;
+  const report = () => {
+    const paths = [...saved];
+    saved.clear();
+    return paths.length > 0 ? onSaved(paths) : undefined;
   };
-  const build = await context({ ...options, sourcemap: false, plugins: [development, ...options.plugins] });
-  await build.watch({ delay: quietMs });
-}
-
-/** @type {(root: string) => { watchFiles: string[], watchDirs: string[] }} */
-function pathsToWatch(root) {
-  const tops = watchedFolders.map((folder) => join(root, folder));
-  const entries = tops
-    .flatMap((top) => readdirSync(top, { recursive: true, withFileTypes: true }))
-    .filter(({ name }) => !ignored.test(name));
-  /** @type {(entry: import('node:fs').Dirent) => string} */
-  const pathOf = ({ parentPath, name }) => join(parentPath, name);
-  return {
-    watchFiles: entries.filter((entry) => entry.isFile()).map(pathOf),
-    watchDirs: [...tops, ...entries.filter((entry) => entry.isDirectory()).map(pathOf)],
+  /** @param {string} path */
+  const onChange = (path) => {
+    if (statSync(path, { throwIfNoEntry: false })?.isDirectory()) watchFolder(path);
+    saved.add(path);
+    clearTimeout(timer);
+    timer = setTimeout(() => {
+      lastCall = lastCall.then(report);
+    }, quietMs);
   };
+  /**
+   * Folders are watched, not files, since many editors save by replacing the file.
+   * @param {string} folder
+   */
+  const watchFolder = (folder) => {
+    watchers.get(folder)?.close();
+    try {
+      const watcher = watch(
+        folder,
+        (_event, name) => name && !ignored.test(name) && onChange(join(folder, name)),
+      );
+      watchers.set(folder, watcher.on('error', watcher.close));
+      for (const entry of readdirSync(folder, { withFileTypes: true }))
+        if (entry.isDirectory()) watchFolder(join(folder, entry.name));
+    } catch (error) {
+      // A change of branch may have removed it again.
+      if (error.code !== 'ENOENT') throw error;
+    }
+  };
+  for (const folder of watchedFolders) watchFolder(join(root, folder));
 }

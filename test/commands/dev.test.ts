@@ -23,13 +23,13 @@ test('npm run dev serves each save to the same session, outlives errors and leav
   const read = async (path: string): Promise<string> => (await developer.raw(path)).text();
   const assetOf = async (ending: string): Promise<string> =>
     read(new RegExp(`/assets/totem-[\\w-]+\\.${ending}`).exec(await read('/mon-espace'))?.[0] ?? '');
-  const firstStart = await read('/assets/start.txt');
-  assert.ok((await assetOf('js')).includes(firstStart), 'the page knows which start it came from');
+  const firstBuild = await read('/assets/build.txt');
+  assert.ok((await assetOf('js')).includes(firstBuild), 'the page knows which build it came from');
 
   dev.save('src/kit/http/messages.ts', (text) => `${text}export const (`);
   await dev.printed(/src\/kit\/http\/messages\.ts:\d+/);
   await dev.printed(/build failed/);
-  assert.equal(await read('/assets/start.txt'), firstStart);
+  assert.equal(await read('/assets/build.txt'), firstBuild);
   dev.save('src/kit/http/messages.ts', (text) => text.replace('export const (', "throw Error('planted');"));
   await dev.printed(/Error: planted/);
   await dev.printed(/has stopped/);
@@ -46,7 +46,23 @@ test('npm run dev serves each save to the same session, outlives errors and leav
   assert.match(await read('/mon-espace?guide=office'), /saved-message.*saved-guide/s);
   assert.match(await assetOf('css'), /saved-style/);
   assert.match(await assetOf('js'), /saved-island/);
-  assert.notEqual(await read('/assets/start.txt'), firstStart);
+  assert.notEqual(await read('/assets/build.txt'), firstBuild);
+
+  const restarts = (): number => dev.lines.filter((line) => restarted.test(line)).length;
+  const restartsBefore = restarts();
+  dev.save('src/kit/forms/fields.island.ts', (text) => `${text}export const (`);
+  await dev.printed(/build failed/);
+  dev.save('src/kit/forms/fields.island.ts', (text) =>
+    text.replace('export const (', "alert('second-island');"),
+  );
+  await dev.printed(/scripts updated/);
+  assert.match(await assetOf('js'), /second-island/);
+  dev.save('src/kit/styles/base.css', (text) => `${text}.second-style { color: red }`);
+  await dev.printed(/scripts updated/);
+  assert.match(await assetOf('css'), /second-style/);
+  assert.ok((await assetOf('js')).includes(await read('/assets/build.txt')));
+  assert.equal((await developer.raw('/assets/totem-dev.css')).headers.get('cache-control'), 'no-store');
+  assert.equal(restarts(), restartsBefore, 'the server has not restarted');
 
   // It would fail on the table of the first text.
   dev.save('migrations/9999-draft.sql', (text) => text.replace('int', 'bigint'));
@@ -61,5 +77,5 @@ test('npm run dev serves each save to the same session, outlives errors and leav
 
 test("the product's assets have nothing of the reload", () => {
   for (const [path, { body }] of gatherAssets(new URL('../../src/app/client.ts', import.meta.url)).files)
-    assert.equal(`${path} ${body}`.includes('/assets/start.txt'), false, path);
+    assert.equal(`${path} ${body}`.includes('/assets/build.txt'), false, path);
 });

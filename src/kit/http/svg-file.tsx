@@ -105,18 +105,11 @@ function standaloneSvg(file: SvgFile): string {
   return file.lang === 'fr' ? frenchSpaces(markup) : markup;
 }
 
-let style: string | null = null;
-
 /**
  * The rules of pictures with the colours of the light scheme written in: drawing programs know neither layers nor variables,
  * and paper is white.
  */
 function standaloneStyle(): string {
-  style ??= readStyle();
-  return style;
-}
-
-function readStyle(): string {
   const read = (name: string) => readFileSync(new URL(`../styles/${name}`, import.meta.url), 'utf8');
   const light = read('tokens.css').split('@media')[0] ?? '';
   const values = new Map([...light.matchAll(/(--[\w-]+):\s*([^;]+);/g)].map((one) => [one[1], one[2]]));
