@@ -98,9 +98,7 @@ function report(say: Say, small: Site, large: Site): void {
     say(
       `  Seconds with ${site.companies}: ${stages.map((stage) => `${stage} ${spentText(at(site, stage))}`).join(', ')}`,
     );
-  say(
-    `  Workspace, ${many} ÷ ${few}: ${ratioText(at(large, 'workspace'), at(small, 'workspace'))}; aim 1.35`,
-  );
+  say(`  Workspace, ${many} ÷ ${few}: ${ratioText(at(large, 'workspace'), at(small, 'workspace'))}; aim 1.2`);
   say(
     `  Workspace and home with ${few} ÷ launch: ${ratioText(at(small, 'home'), at(small, 'launch'))}; aim 1.8`,
   );

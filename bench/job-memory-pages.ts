@@ -16,6 +16,7 @@ const pixelsMax = 25_000_000;
 
 const pages = {
   workspace: '/mon-espace',
+  standing: '/mon-espace?annuaire=oui',
   home: '/',
   territory: '/territoire',
   duplicates: '/territoire/a-traiter?origine=doublons',

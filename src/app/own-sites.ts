@@ -54,7 +54,7 @@ async function hasOwnSite(ctx: Ctx): Promise<boolean> {
 
 /** For such a territory, leaves only the source's open tasks and the download of its data. */
 export function forHosted(source: SourceWithCards): SourceWithCards {
-  const { dependsOn, firstSteps, figures, summaries, taskRows, happenings } = source;
+  const { dependsOn, firstSteps, figures, summaries, cards, taskRows, happenings } = source;
   return {
     ...source,
     ...(dependsOn && { dependsOn: [...dependsOn, 'people/organisation'] }),
@@ -66,6 +66,7 @@ export function forHosted(source: SourceWithCards): SourceWithCards {
       !firstSteps || (await hasOwnSite(ctx)) ? [] : firstSteps(ctx, viewer),
     figures: async (ctx, viewer) => (!figures || (await hasOwnSite(ctx)) ? [] : figures(ctx, viewer)),
     summaries: async (visit) => (!summaries || (await hasOwnSite(visit.ctx)) ? [] : summaries(visit)),
+    cards: async (visit) => (!cards || (await hasOwnSite(visit.ctx)) ? [] : cards(visit)),
     taskRows: async (visit) => (!taskRows || (await hasOwnSite(visit.ctx)) ? [] : taskRows(visit)),
     happenings: async (ctx, viewer) =>
       !happenings || (await hasOwnSite(ctx)) ? [] : happenings(ctx, viewer),

@@ -138,7 +138,7 @@ async function readHome(visit: Visit, under: UnderMandate): Promise<MandateHome>
   const [tools, tasks, taskRows, firstSteps, figures, cards, lines, decisions, happenings, changes] =
     await Promise.all([
       fromSources((source) => readTools(source, under)),
-      fromSources((source) => readTasks(source, under)),
+      fromSources(async (source) => prefixedWithActions(under, await source.tasks(ctx, viewer, true))),
       fromSources((source) => source.taskRows?.(own)),
       fromSources((source) => source.firstSteps?.(ctx, viewer)),
       fromSources((source) => source.figures?.(ctx, viewer)),

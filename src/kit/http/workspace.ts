@@ -162,7 +162,8 @@ export interface WorkspaceSource {
   /** Whether entries on these whole subjects left this person's tasks as they were, where that is quicker to tell than to read them. */
   isUnchangedBy?(subjects: readonly string[], ctx: Ctx, viewer: Viewer): Promise<boolean>;
   tools(viewer: Viewer, ctx: Ctx): readonly Tool[] | Promise<readonly Tool[]>;
-  tasks(ctx: Ctx, viewer: Viewer): Promise<readonly Task[]>;
+  /** With `isForHome`, a source leaves out the tasks that one of its cards shows. */
+  tasks(ctx: Ctx, viewer: Viewer, isForHome?: boolean): Promise<readonly Task[]>;
   firstSteps?(ctx: Ctx, viewer: Viewer): Promise<readonly FirstStep[]>;
   lines?(ctx: Ctx, viewer: Viewer): Promise<readonly HomeLine[]>;
   figures?(ctx: Ctx, viewer: Viewer): Promise<readonly KeyFigure[]>;

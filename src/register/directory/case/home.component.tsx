@@ -1,11 +1,15 @@
 // The card that opens a team's home: the territory's figures and their change.
-import { inLang } from '#kit/base/i18n.ts';
+import { addressIn, inLang } from '#kit/base/i18n.ts';
+import { noneIfMemoryShort } from '#kit/base/memory-room.ts';
 import { formatShortAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { HomeCard } from '#kit/http/home-cards.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import type { Task } from '#kit/http/workspace.ts';
+import { CardRows } from '#kit/ui/record/card.tsx';
 import { FigureRow } from '#kit/ui/record/figure-row.tsx';
+import { TurboFrame } from '#kit/ui/turbo-frame.tsx';
 import { type DirectoryMeasure, measureTerritory } from '#register/actors/figures/measure.queries.ts';
 import { picturePaths } from '#register/actors/model/pictures.rules.ts';
 import { findingsPath } from '#register/observatory/findings/kept.rules.ts';
@@ -66,4 +70,33 @@ export async function standingCards(visit: Visit): Promise<HomeCard[]> {
     </div>
   );
   return [{ title: w.standing, link: { href: href(picturePaths.dashboard), label: w.allFigures }, body }];
+}
+
+/** A large directory takes seconds to read, so its figures and tasks come in a second request. Without scripts, a link asks for them. */
+export async function largeDirectoryCard(visit: Visit, readTasks: () => Promise<Task[]>): Promise<HomeCard> {
+  const { ctx, lang, href, url } = visit;
+  const w = inLang(caseWords, lang);
+  const id = `annuaire-${ctx.territory?.slug}`;
+  const card = { title: w.standing, link: { href: href(picturePaths.dashboard), label: w.allFigures } };
+  if (!url.searchParams.has('annuaire')) {
+    const address = `${addressIn(lang, '/mon-espace')}?annuaire=oui`;
+    const link = <a href={`${address}#${id}`}>{w.showStanding}</a>;
+    return {
+      ...card,
+      body: (
+        <TurboFrame id={id} src={address}>
+          {link}
+        </TurboFrame>
+      ),
+    };
+  }
+  const rows = (await readTasks()).map(({ path, label }) => ({ text: label[lang], href: href(path) }));
+  const [figures] = await noneIfMemoryShort(standingCards(visit));
+  const body = (
+    <TurboFrame id={id}>
+      {figures?.body}
+      <CardRows rows={rows} />
+    </TurboFrame>
+  );
+  return { ...card, body };
 }

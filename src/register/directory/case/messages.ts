@@ -27,6 +27,10 @@ export const caseWords = {
       `Municipalities and population according to INSEE, ${year} census. Area: ${places}.`,
   },
   standing: { fr: 'Où en sommes-nous ?', en: 'How are we doing?' },
+  showStanding: {
+    fr: 'Afficher les chiffres et les vérifications de l’annuaire',
+    en: 'Show the directory’s figures and checks',
+  },
   allFigures: { fr: 'Tous les chiffres', en: 'All the figures' },
   within: {
     fr: (change: string, years: number) =>

@@ -98,8 +98,8 @@ async function membershipTasks(ctx: Ctx): Promise<Task[]> {
 }
 
 /** The requests for membership, then one task for each origin that has other waiting items. It opens the first. */
-export async function inboxTasks(ctx: Ctx): Promise<Task[]> {
-  const ids = inUse(ctx, originIds);
+export async function inboxTasks(ctx: Ctx, asked: readonly OriginId[] = originIds): Promise<Task[]> {
+  const ids = inUse(ctx, asked);
   const counts = await readCounts(
     ctx,
     ids.map((id) => origins[id].count(ctx)),

@@ -5,6 +5,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { SourceWithCards } from '#kit/http/home-cards.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import {
   type ChangeKind,
   groupedTab,
@@ -48,7 +49,7 @@ import { findingsPath } from '#register/imports/discovery/finding.rules.ts';
 import { searchWords } from '#register/imports/discovery/messages.ts';
 import { findingsPath as keptFindingsPath } from '#register/observatory/findings/kept.rules.ts';
 import { findingWords } from '#register/observatory/findings/messages.ts';
-import { checkedFindings } from '#register/observatory/findings/queries.ts';
+import { checkedFindings, hasFewActors } from '#register/observatory/findings/queries.ts';
 import { mapSettingsWords } from '#register/observatory/settings/map.messages.ts';
 import { summariesPath } from '#register/observatory/settings/summaries-path.rules.ts';
 import { taxonomyWords } from '#register/observatory/settings/taxonomy.messages.ts';
@@ -61,10 +62,10 @@ import { countingWords } from '#register/team-table/counting/messages.ts';
 import { exposureWords } from '#register/team-table/exposures/messages.ts';
 import { exposuresPath } from '#register/team-table/exposures/page.tsx';
 import { countExposures } from '#register/team-table/exposures/queries.ts';
-import { standingCards } from '../case/home.component.tsx';
+import { largeDirectoryCard, standingCards } from '../case/home.component.tsx';
 import { downloadWords } from '../download/messages.ts';
 import { followUpRows } from '../follow-ups/home.page.tsx';
-import { inboxPath } from '../inbox/decision.rules.ts';
+import { inboxPath, originIds } from '../inbox/decision.rules.ts';
 import { inboxWords } from '../inbox/messages.ts';
 import { inboxTasks } from '../inbox/origins.page.ts';
 import { countToTranslate } from '../translations/queries.ts';
@@ -198,15 +199,18 @@ export const workspace: SourceWithCards = {
   dependsOn: ['register', 'sirene', 'champions'],
   // An empty directory has its first steps instead.
   taskRows: async (visit) =>
-    visit.ctx.territory &&
-    may(visit.viewer, registerPermissions, 'actor.edit') &&
-    (await hasActors(visit.ctx))
-      ? [await followUpRows(visit)]
-      : [],
+    isTeam(visit) && (await hasActors(visit.ctx)) ? [await followUpRows(visit)] : [],
   summaries: async (visit) =>
-    visit.ctx.territory && may(visit.viewer, registerPermissions, 'actor.edit')
-      ? noneIfMemoryShort(standingCards(visit))
-      : [],
+    isTeam(visit) && (await hasFewActors(visit.ctx)) ? noneIfMemoryShort(standingCards(visit)) : [],
+  cards: async (visit) => {
+    const { ctx } = visit;
+    if (!isTeam(visit) || (await hasFewActors(ctx))) return [];
+    const readTasks = async (): Promise<Task[]> => [
+      ...(await inboxTasks(ctx, ['doublons'])),
+      ...(await directoryChecks(ctx)),
+    ];
+    return [await largeDirectoryCard(visit, readTasks)];
+  },
   happenings: async (ctx, viewer) =>
     ctx.territory && may(viewer, registerPermissions, 'actor.edit') ? communityHappenings(ctx) : [],
   changes: (viewer) => (may(viewer, registerPermissions, 'actor.edit') ? changes : []),
@@ -218,31 +222,24 @@ export const workspace: SourceWithCards = {
       ? [setting('/territoire/donnees', downloadWords.title, downloadWords.lead)]
       : []),
   ],
-  tasks: async (ctx, viewer) => {
+  tasks: async (ctx, viewer, isForHome) => {
     if (!ctx.territory || !may(viewer, registerPermissions, 'actor.edit')) return [];
+    const hasCard = isForHome && !(await hasFewActors(ctx));
     // Asked at once, so that the caches share one look at the journal.
-    const [drafts, staleByKind, matches, inbox, introductions, untranslated, summaries, exposures, doubts] =
-      await Promise.all([
-        draftImports(ctx, ctx.territory.id),
-        countStale(ctx, civilDay(ctx.now())),
-        countMatchesToReview(ctx),
-        inboxTasks(ctx),
-        introductionTasks(ctx),
-        untranslatedNames(ctx),
-        countToTranslate(ctx),
-        countExposures(ctx, ctx.territory.id),
-        countDoubts(ctx, civilDay(ctx.now())),
-      ]);
-    const stale = [...staleByKind.values()].reduce((a, b) => a + b, 0);
-    const withdrawn = (await noneIfMemoryShort(checkedFindings(ctx))).filter(
-      (one) => one.withdrawal || one.isTitleStale,
-    );
+    const [drafts, matches, inbox, introductions, exposures, checks] = await Promise.all([
+      draftImports(ctx, ctx.territory.id),
+      countMatchesToReview(ctx),
+      inboxTasks(ctx, hasCard ? originIds.filter((id) => id !== 'doublons') : originIds),
+      introductionTasks(ctx),
+      countExposures(ctx, ctx.territory.id),
+      hasCard ? [] : directoryChecks(ctx),
+    ]);
     return [
       ...queue(accessReviewPath, (await readUnreviewedAccess(ctx)).length, mergeAccessWords.reviewTitle),
       ...queue(addressQuestionsPath, (await readAddressQuestions(ctx)).length, addressQuestionWords.title),
       ...(await unreachableDuesTasks(ctx)),
       ...queue(exposuresPath, exposures, exposureWords.title),
-      ...queue(keptFindingsPath, withdrawn.length, findingWords.task),
+      ...checks.filter((one) => !one.isHousekeeping),
       ...drafts.map(({ id, title }) => ({
         path: `/acteurs/imports/${id}`,
         label: { fr: `Terminer l’import « ${title} »`, en: `Finish importing “${title}”` },
@@ -251,23 +248,45 @@ export const workspace: SourceWithCards = {
       ...inbox,
       ...introductions,
       ...(await unpaidDuesTasks(ctx)),
-      ...housekeeping(doubtsPath, doubts, countingWords.task),
       ...queue('/acteurs/rapprochements', matches, {
         fr: 'Vérifier les SIREN proposés',
         en: 'Check proposed SIRENs',
       }),
-      ...housekeeping('/acteurs/a-revoir', stale, {
-        fr: 'Revoir les informations anciennes',
-        en: 'Review old information',
-      }),
-      ...housekeeping(
-        summaries > 0 ? summariesPath : translationsPath,
-        summaries + untranslated.length,
-        translationWords.task,
-      ),
+      ...checks.filter((one) => one.isHousekeeping),
     ];
   },
 };
+
+function isTeam({ ctx, viewer }: Visit): boolean {
+  return Boolean(ctx.territory) && may(viewer, registerPermissions, 'actor.edit');
+}
+
+/** The tasks that take a read of every organisation, duplicates apart. */
+async function directoryChecks(ctx: Ctx): Promise<Task[]> {
+  const [staleByKind, untranslated, summaries, doubts] = await Promise.all([
+    countStale(ctx, civilDay(ctx.now())),
+    untranslatedNames(ctx),
+    countToTranslate(ctx),
+    countDoubts(ctx, civilDay(ctx.now())),
+  ]);
+  const stale = [...staleByKind.values()].reduce((a, b) => a + b, 0);
+  const withdrawn = (await noneIfMemoryShort(checkedFindings(ctx))).filter(
+    (one) => one.withdrawal || one.isTitleStale,
+  );
+  return [
+    ...queue(keptFindingsPath, withdrawn.length, findingWords.task),
+    ...housekeeping(doubtsPath, doubts, countingWords.task),
+    ...housekeeping('/acteurs/a-revoir', stale, {
+      fr: 'Revoir les informations anciennes',
+      en: 'Review old information',
+    }),
+    ...housekeeping(
+      summaries > 0 ? summariesPath : translationsPath,
+      summaries + untranslated.length,
+      translationWords.task,
+    ),
+  ];
+}
 
 function queue(path: string, count: number, { fr, en }: Said): Task[] {
   return count === 0
