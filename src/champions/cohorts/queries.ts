@@ -3,6 +3,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import type { CompanyGroup } from '#kit/context/company-groups.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { prepared } from '#kit/db/connection.ts';
 import { textList } from '#kit/db/parameters.ts';
 import {
   type Actor,
@@ -100,7 +101,7 @@ export const latestCohortTitles: FindCohorts = async (ctx, slugs) => {
   if (slugs?.length === 0 || !hasArea(ctx, 'champions')) return new Map();
   const asked = slugs
     ? sql`kept.slug = any(${textList(slugs)})`
-    : sql`kept.territory_id = ${ctx.territory?.id ?? null}`;
+    : sql`${prepared} kept.territory_id = ${ctx.territory?.id ?? null}`;
   const { rows } = await sql<{ slug: string; title: Said }>`
     select distinct on (kept.slug) kept.slug, c.title
     from ${currentMembers} as m join champions.cohort as c on c.id = m.cohort_id

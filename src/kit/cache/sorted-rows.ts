@@ -57,6 +57,24 @@ export function exchangeRows<Row>(
   return result;
 }
 
+/** The rows of a sorted list that pass. Of a list from `exchangeRows`, only the changed rows are tested. */
+export function rowFilter<Row>(
+  compare: (a: Row, b: Row) => number,
+  passes: (row: Row) => boolean,
+): (rows: readonly Row[]) => readonly Row[] {
+  const filtered = new WeakMap<readonly Row[], readonly Row[]>();
+  return (rows) =>
+    filtered.getOrInsertComputed(rows, () => {
+      const difference = differenceOf(rows);
+      const before = filtered.get(difference?.before.deref() ?? []);
+      const kept =
+        difference && before
+          ? exchangeRows(before, difference.removed.filter(passes), difference.added.filter(passes), compare)
+          : rows.filter(passes);
+      return kept.length === rows.length ? rows : kept;
+    });
+}
+
 /** A list that is derived from another may hold an earlier, equal copy of that one's row. */
 function heldRow<Row>(rows: readonly Row[], row: Row, compare: (a: Row, b: Row) => number): Row {
   const place = placeOf(rows, row, 0, compare);

@@ -1,5 +1,5 @@
 import { memoize } from '#kit/base/memoize.ts';
-import { differenceOf, exchangeRows } from '#kit/cache/sorted-rows.ts';
+import { rowFilter } from '#kit/cache/sorted-rows.ts';
 import { keptDuringEdits } from '../core/cache.queries.ts';
 import { byName, type ListedRow, listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
@@ -24,29 +24,12 @@ export async function inPlaces<Context extends Reader>(
   return isOther ? { ...ctx, places } : ctx;
 }
 
-type Rows = readonly ListedRow[];
-
-const filteredFor = memoize((_perimeter: CountedPerimeter) => new WeakMap<Rows, Rows>());
-
-/** After an edit, only the changed rows are tested. */
-function rowsInside(rows: Rows, perimeter: CountedPerimeter): Rows {
-  const filtered = filteredFor(perimeter);
-  const known = filtered.get(rows);
-  if (known) return known;
-  const inside = (some: Rows): Rows => some.filter((row) => absenceOf(row, perimeter) === null);
-  const difference = differenceOf(rows);
-  const before = filtered.get(difference?.before.deref() ?? []);
-  const kept =
-    difference && before
-      ? exchangeRows(before, inside(difference.removed), inside(difference.added), byName)
-      : inside(rows);
-  const result = kept.length === rows.length ? rows : kept;
-  filtered.set(rows, result);
-  return result;
-}
+const filterFor = memoize((perimeter: CountedPerimeter) =>
+  rowFilter<ListedRow>(byName, (row) => absenceOf(row, perimeter) === null),
+);
 
 /** The listed organisations that are in the territory, of any kind, by name. */
-export async function localRows(ctx: Reader): Promise<Rows> {
+export async function localRows(ctx: Reader): Promise<readonly ListedRow[]> {
   const [rows, perimeter] = await Promise.all([listedRows(ctx), countedPerimeter(ctx)]);
-  return rowsInside(rows, perimeter);
+  return filterFor(perimeter)(rows);
 }

@@ -26,27 +26,40 @@ function isDeepTech(text: string): boolean {
   return /deep/i.test(text) && tagCode(text) === deepTech.code;
 }
 
+interface Tagged {
+  readonly id: string;
+  readonly rank: number;
+  readonly subdomains: readonly string[];
+}
+
+/** An actor's tags, by code. */
+type TagReader = (actor: Tagged) => ReadonlyMap<string, string>;
+
+const noTags: ReadonlyMap<string, string> = new Map();
+
 /** `fields` are the public ones, and `stored` their values. */
-export function publicTagsOf(
-  listed: readonly { readonly id: string; readonly rank: number; readonly subdomains: readonly string[] }[],
-  stored: readonly ValuesRow[],
-  fields: readonly Field[],
-): PublicTags {
+export function tagReader(stored: readonly ValuesRow[], fields: readonly Field[]): TagReader {
   const tagFields = fields.filter(({ label, type }) => holdsTags(label.fr, type));
   const others = fields.filter(({ label, choices }) =>
     [label, ...choices.map((one) => one.label)].some(({ fr }) => isDeepTech(fr)),
   );
   const valuesById = new Map(stored.map(({ id, values }) => [id, values]));
-  const names = new Map<string, string>();
-  const mayHaveTags = listed.filter(({ id, subdomains }) => subdomains.length > 0 || valuesById.has(id));
-  const rows = mayHaveTags.flatMap(({ id, rank, subdomains }) => {
+  return ({ id, subdomains }) => {
     const values = valuesById.get(id);
+    if (!values && subdomains.length === 0) return noTags;
     const texts = (some: readonly Field[]): string[] =>
       values ? some.flatMap((field) => textsOf(field, values[field.key] ?? null)) : [];
     const sectors = subdomains.map((code) => code.slice(code.indexOf('.') + 1));
-    const tags = tagsIn([...texts(tagFields), ...[...texts(others), ...sectors].filter(isDeepTech)]);
+    return tagsIn([...texts(tagFields), ...[...texts(others), ...sectors].filter(isDeepTech)]);
+  };
+}
+
+export function publicTagsOf(tagged: readonly Tagged[], read: TagReader): PublicTags {
+  const names = new Map<string, string>();
+  const rows = tagged.map((actor) => {
+    const tags = read(actor);
     for (const [code, name] of tags) names.set(code, name);
-    return tags.size === 0 ? [] : { id, rank, values: { [tagKey]: [...tags.keys()] } };
+    return { id: actor.id, rank: actor.rank, values: { [tagKey]: [...tags.keys()] } };
   });
   return { rows, names };
 }

@@ -2,10 +2,11 @@
 
 import { sql } from 'kysely';
 import { memoize } from '#kit/base/memoize.ts';
+import { rowFilter } from '#kit/cache/sorted-rows.ts';
 import { valueList } from '#kit/fields/field.ts';
 import { ownKinds } from '../actors/own-kinds.queries.ts';
 import { cachedRows, keptDuringEdits } from '../core/cache.queries.ts';
-import { type ListedRow, listedRows } from '../core/listed.queries.ts';
+import { byName, type ListedRow, listedRows } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { shippedField } from '../fields/describe.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
@@ -17,7 +18,7 @@ import { linkedKey, notDomainKey, type OwnFilter } from '../model/own-filters.ru
 import { type ActorNeeds, currentNeeds } from '../needs/queries.ts';
 import { localRows } from '../places/local-rows.queries.ts';
 import { askedOrganisations, type LinkedOrganisation } from './linked.queries.ts';
-import { type PublicTags, publicTagsOf, type ValuesRow } from './tags.rules.ts';
+import { type PublicTags, publicTagsOf, tagReader, type ValuesRow } from './tags.rules.ts';
 
 /** The own values that have these keys, and the membership that the public sees. */
 const storedRows = cachedRows(
@@ -38,6 +39,7 @@ type Rows = readonly ValuesRow[];
 
 const publicKeys = keptDuringEdits(async (ctx) => [
   'kind',
+  declaredStageKey,
   ...(await ownFields(ctx)).filter((field) => field.public).map((field) => field.key),
 ]);
 
@@ -48,13 +50,17 @@ const tagSources = keptDuringEdits(
   ],
 );
 
-const tagsOf = memoize((listed: readonly ListedRow[]) =>
-  memoize((stored: Rows, fields: readonly Field[]): PublicTags => publicTagsOf(listed, stored, fields)),
-);
+const taggedWith = memoize((stored: Rows, fields: readonly Field[]) => {
+  const read = tagReader(stored, fields);
+  return { read, filter: rowFilter<ListedRow>(byName, (row) => read(row).size > 0) };
+});
+
+const tagsOf = memoize(publicTagsOf);
 
 export async function publicTags(ctx: Reader): Promise<PublicTags> {
   const [listed, stored] = await Promise.all([listedRows(ctx), storedRows(ctx, await publicKeys(ctx))]);
-  return tagsOf(listed)(stored, await tagSources(ctx));
+  const { read, filter } = taggedWith(stored, await tagSources(ctx));
+  return tagsOf(filter(listed), read);
 }
 
 const valuesByStage = new Map<Stage | null, ValuesRow['values']>();
@@ -82,7 +88,7 @@ const declaredStages = memoize(
 );
 
 async function declaredStageRows(ctx: Reader): Promise<Rows> {
-  return declaredStages(await storedRows(ctx, [declaredStageKey]));
+  return declaredStages(await storedRows(ctx, await publicKeys(ctx)));
 }
 
 const furthestStages = memoize((rounds: Rows, declared: Rows): ReadonlyMap<number, Stage> => {

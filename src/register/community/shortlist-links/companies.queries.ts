@@ -1,5 +1,6 @@
 // The companies that an address names, and which of them can be asked for an introduction.
 import { type RawBuilder, sql } from 'kysely';
+import { textList } from '#kit/db/parameters.ts';
 import { owned, type Reader } from '#register/actors/core/territory.queries.ts';
 
 /** SQL condition on the actor `a`. A refusal follows a merge of duplicates, but not a purchase. */
@@ -21,7 +22,7 @@ export async function namedCompanies(ctx: Reader, slugs: readonly string[]): Pro
     select a.id, a.slug, a.name, array_agg(given.slug) as asked,
       case when a.visibility = 'team' then 'teamOnly' when a.active_until is not null then 'closed'
         when ${refusesAll} then 'refusesAll' end as obstacle
-    from unnest(${slugs.filter((slug) => /^[\w-]{1,200}$/.test(slug))}::text[]) with ordinality as given (slug, rank)
+    from unnest(${textList(slugs.filter((slug) => /^[\w-]{1,200}$/.test(slug)))}) with ordinality as given (slug, rank)
     join register.actor as named on named.slug = given.slug
     join register.actor as a on a.id = coalesce(named.survivor_id, named.id)
     where ${owned(ctx, 'a')} and a.state = 'listed' and (a.visibility = 'public' or ${ctx.seesTeamOnly === true})

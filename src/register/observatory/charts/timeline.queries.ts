@@ -50,21 +50,20 @@ export const actorYears = keptByArguments(readYears);
 async function readYears(ctx: Reader, filters: ActorFilters): Promise<ActorYears> {
   const [rows, { links }] = await Promise.all([passingRows(ctx, filters), actorLinks(ctx, filters)]);
   const byYear = new Map<number, CountedYear>();
-  const yearOf = (date: PartialDate): CountedYear => {
-    const year = Number(date.slice(0, 4));
-    const counted = byYear.get(year) ?? {
+  const byDate = new Map<PartialDate, CountedYear>();
+  const findYear = (date: PartialDate): CountedYear =>
+    byYear.getOrInsertComputed(Number(date.slice(0, 4)), (year) => ({
       year,
       begun: { count: 0, names: [] },
       ended: { count: 0, names: [] },
       linksBegun: 0,
       linksEnded: 0,
-    };
-    byYear.set(year, counted);
-    return counted;
-  };
-  const add = (events: CountedYear['begun'], { slug, name }: ActorName): void => {
+    }));
+  const yearOf = (date: PartialDate): CountedYear =>
+    byDate.get(date) ?? byDate.getOrInsertComputed(date, findYear);
+  const add = (events: CountedYear['begun'], row: ActorName): void => {
     events.count += 1;
-    if (events.count <= namesPerYear) events.names.push({ slug, name });
+    if (events.count <= namesPerYear) events.names.push({ slug: row.slug, name: row.name });
   };
   for (const row of rows) {
     if (row.activeFrom !== null) add(yearOf(row.activeFrom).begun, row);
