@@ -38,7 +38,7 @@ function withLinks({ rows }: RealList): string {
 
 const blocks = { Atouts: 'landscape', Projet: 'figures', Gouvernance: 'map', Budget: 'chart-creations' };
 
-async function writeDossier(lead: Visitor): Promise<string> {
+export async function writeDossier(lead: Visitor): Promise<string> {
   const form = (await lead.get(`${externalCallsPath}/nouveau`)).form(externalWords.create);
   const questions = Object.keys(blocks).join(' ?\n');
   const { path } = await lead.send(form, { title: 'Dossier', callName: 'Appel', questions });

@@ -31,6 +31,7 @@ import { benchMailing } from './mailing.ts';
 import { benchManyPosts } from './many-posts.ts';
 import { benchMatching } from './matching.ts';
 import { benchMove } from './move.ts';
+import { benchNationalList } from './national-list.ts';
 import { benchNetwork } from './network.ts';
 import { benchPageViews } from './page-views.ts';
 import { benchPages } from './pages.ts';
@@ -66,6 +67,7 @@ const benches = {
   'import-peer': benchImportPeer,
   'import-to-home': benchImportToHome,
   'real-lists': benchRealLists,
+  'national-list': benchNationalList,
   'search-quality': benchSearchQuality,
   'job-memory': benchJobMemory,
   'small-host': benchSmallHost,

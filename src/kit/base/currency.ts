@@ -1,4 +1,5 @@
 import { namesOtherCurrency, unitPower } from './decimal.ts';
+import { recentResults } from './recent-results.ts';
 import { plainWords } from './text.ts';
 
 const isoCodes = new Set(Intl.supportedValuesOf('currency'));
@@ -118,8 +119,15 @@ export interface StatedUnit {
   readonly currency?: string | null;
 }
 
+/** The cells of a column repeat a few units. */
+const recentUnits = recentResults<StatedUnit>(200);
+
 /** The multiple and the currency of a heading, a unit cell or a number format: « CA (k€) », "$M", « en milliers de CHF ». */
 export function statedUnit(text: string): StatedUnit {
+  return recentUnits(text, () => readUnit(text));
+}
+
+function readUnit(text: string): StatedUnit {
   const { currency, rest } = splitCurrency(text, ' € ');
   const others = rest.replace('€', '');
   const second = splitCurrency(others).currency;

@@ -2,6 +2,7 @@ import { type RawBuilder, sql } from 'kysely';
 import { isWithdrawn, listSources } from '#evidence/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { prepared } from '#kit/db/connection.ts';
 import { findScope } from '#people/public.ts';
 import type { Call } from '../../call/calls/queries.ts';
 import { wholeContent } from '../../model/call-content.rules.ts';
@@ -122,7 +123,10 @@ export function candidatureOf(row: Row): Candidature {
 
 /** The candidature at this address, or null. What it shows to whom is the screen's business. */
 export async function findCandidature(ctx: Pick<Ctx, 'db'>, slug: string): Promise<Candidature | null> {
-  const row = await selectCandidatures(ctx).where('candidature.slug', '=', slug).executeTakeFirst();
+  const row = await selectCandidatures(ctx)
+    .where('candidature.slug', '=', slug)
+    .modifyEnd(prepared)
+    .executeTakeFirst();
   return row ? candidatureOf(row) : null;
 }
 

@@ -101,6 +101,10 @@ export class ActorStore {
     for (const key of this.read(actor).keys) visit(this.#positions.key, key);
   }
 
+  protected isEmpty(): boolean {
+    return this.#actors.length === 0 && (this.#base?.isEmpty() ?? true);
+  }
+
   protected read(record: IdentityRecord): KeyedRecord {
     if (this.#last && saysTheSame(this.#last.record, record)) return this.#last;
     const identity = identityOf(record);

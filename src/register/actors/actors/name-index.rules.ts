@@ -73,6 +73,7 @@ export class ActorIndex extends ActorStore {
 
   /** Who a link names, with those who were withdrawn when nobody listed answers. */
   named(text: string): readonly KnownActor[] {
+    if (this.isEmpty()) return [];
     const bySlug = this.withSlug(slugInLink(text) ?? text);
     if (bySlug !== undefined) return [bySlug];
     const { candidates } = this.find({ name: text });

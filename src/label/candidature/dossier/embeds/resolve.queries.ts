@@ -70,8 +70,9 @@ async function withPresentedCounts(ctx: Ctx, dossier: Dossier, block: AnswerBloc
   return { ...block, fr: texts('fr'), en: texts('en') };
 }
 
-/** Any write can change a block. */
+/** Any write can change a block, but for the writing of a dossier. */
 const cachedBlock = cached({
+  ignoredEvents: ['answer.saved', 'dossier_picture.added', 'question_comment.added', 'piece.added'],
   key: (ctx: Ctx & InDirectory, id: string, audience?: Audience) =>
     JSON.stringify([ctx.territory.id, ctx.places, civilDay(ctx.now()), id, audience]),
   limit: 32,

@@ -4,6 +4,7 @@ import type { CitedFigure } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type Scope, scopedPath } from '#kit/context/scope.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { prepared } from '#kit/db/connection.ts';
 import { findScope } from '#people/public.ts';
 import {
   countedCompaniesPath,
@@ -27,7 +28,7 @@ export async function directoryReader<Context extends Reading>(
   ctx: Context,
   candidatureId: string,
 ): Promise<(Context & InDirectory) | null> {
-  const { rows } = await sql<{ organisationId: string; codes: string[] }>`
+  const { rows } = await sql<{ organisationId: string; codes: string[] }>`${prepared}
     select organisation_id as "organisationId",
       array(select code::text from label.standing_territory where candidature_id = candidature.id order by code) as codes
     from label.candidature where id = ${candidatureId}`.execute(ctx.db);
