@@ -14,7 +14,7 @@ const contacts = Number(process.env['CONTACTS'] ?? 2000);
 export async function benchCampaign(say: (line: string) => void): Promise<void> {
   const app = await startApp({ timeoutMs: 300_000 });
   try {
-    const site = await signIn(app.url, app.url);
+    const site = await signIn(app.url);
     const lead = site('territory_lead');
     const rows = Array.from(
       { length: contacts },

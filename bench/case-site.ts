@@ -1,28 +1,18 @@
-// A territory with two national lists, its findings, a dossier, a report and a paid membership.
+// A territory with two national lists, its findings and a dossier.
 import assert from 'node:assert/strict';
 import { toCsv } from '#kit/formats/csv.ts';
 import { externalCallsPath } from '#label/candidature/candidatures/navigation.component.tsx';
 import { slideWords } from '#label/candidature/slides/messages.ts';
 import { dossierWords } from '#label/core/dossier.messages.ts';
 import { externalWords } from '#label/elsewhere/external/messages.ts';
-import { memberWords } from '#register/community/memberships/messages.ts';
 import { findingWords } from '#register/observatory/findings/messages.ts';
 import { findingsPath } from '#register/public.ts';
-import { editWords } from '#reports/editing/messages.ts';
-import { listedNames, saveForm } from '../test/harness/actor-steps.ts';
 import { writeAnswer } from '../test/harness/dossier-steps.ts';
 import { beginImport } from '../test/harness/import-steps.ts';
 import type { Visitor } from '../test/harness/visitor.ts';
 import { photograph } from './dossier.ts';
 import { importList } from './real-lists.ts';
 import type { RealList } from './real-lists-expected.ts';
-
-export interface CaseSite {
-  readonly organisations: number;
-  readonly dossier: string;
-  readonly report: string;
-  readonly receipt: string;
-}
 
 /** The lists give no links, so a company in three gets an invented laboratory, and one in four an incubator. */
 function withLinks({ rows }: RealList): string {
@@ -56,11 +46,12 @@ export async function writeDossier(lead: Visitor): Promise<string> {
   return dossier;
 }
 
+/** Gives the dossier's address. */
 export async function fillCase(
   lead: Visitor,
   perimeter: string,
   lists: readonly RealList[],
-): Promise<CaseSite> {
+): Promise<string> {
   await lead.post('/territoire/perimetre/modifier', { perimeter });
   for (const list of lists)
     await importList(lead, list, () =>
@@ -70,26 +61,7 @@ export async function fillCase(
       }),
     );
   (await lead.send((await lead.get(findingsPath)).form(findingWords.keepBest))).withStatus(200);
-  const names = await listedNames(lead);
-  const members = await saveForm(lead, '/territoire/adherents/nouvelle', {
-    organisation: names[0] ?? '',
-    dues: '150',
-    paid: 'yes',
-    paidOn: new Date().toISOString().slice(0, 10),
-  });
-  const member = /\/territoire\/adherents\/[\da-f-]{36}/.exec(members.body)?.[0] ?? assert.fail(members.text);
-  (await lead.send((await lead.get(member)).form(memberWords.issueReceipt))).withStatus(200);
-  const period = { year: 'autre', from: '01/01/2025', to: '30/06/2025' };
-  const report = await lead.send(
-    (await lead.get('/territoire/rapports/nouveau')).form(editWords.save),
-    period,
-  );
-  return {
-    organisations: names.length,
-    dossier: await writeDossier(lead),
-    report: report.withStatus(200).path,
-    receipt: `${member}/recu`,
-  };
+  return writeDossier(lead);
 }
 
 /** Only a cover takes a photograph, so the leading companies get one each as their logo. */

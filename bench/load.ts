@@ -1,14 +1,3 @@
-import autocannon from 'autocannon';
-
-/** Requests per second that one address answers, over `seconds`, from 16 kept-alive connections in this process. */
-export async function requestsPerSecond(url: string, seconds: number): Promise<number> {
-  const result = await autocannon({ url, connections: 16, duration: seconds });
-  if (result.errors > 0 || result.non2xx > 0) {
-    throw new Error(`${url}: ${result.errors} errors, ${result.non2xx} answers that were not 2xx`);
-  }
-  return result.requests.average;
-}
-
 /** The middle value; the list is not empty. */
 export function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b);

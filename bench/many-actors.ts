@@ -54,12 +54,13 @@ export async function addActors(database: Database, first: number, count: number
   await transact(database, (tx) => insertActors(tx, first, count));
 }
 
-export async function insertActors(tx: Tx, first: number, count: number): Promise<void> {
+/** With `mainKind`, four in five are of that kind. */
+export async function insertActors(tx: Tx, first: number, count: number, mainKind?: string): Promise<void> {
   await sql`insert into register.source (id, slug, title, publisher, url, consulted_on)
       values (${sourceId}, 'bench', 'Bench', 'Bench', 'https://example.org/', '2026-11-27') on conflict do nothing`.execute(
     tx,
   );
-  const make = actorMaker();
+  const make = actorMaker(mainKind);
   for (let from = first; from < count; from += perCopy) {
     let text = '';
     for (let at = from; at < Math.min(count, from + perCopy); at += 1) text += copyLine(make(at));
@@ -78,7 +79,7 @@ export async function insertActors(tx: Tx, first: number, count: number): Promis
 const idAt = (place: string) =>
   `('01936000-0000-7000-9000-' || lpad(to_hex((${place})::bigint), 12, '0'))::uuid`;
 
-function actorMaker(): (at: number) => CopyCell[] {
+function actorMaker(mainKind: string | undefined): (at: number) => CopyCell[] {
   const models = exampleActors();
   const names = realNames();
   const codes = perimeterOf(models.flatMap((one) => one.communeCode ?? []));
@@ -94,7 +95,7 @@ function actorMaker(): (at: number) => CopyCell[] {
       `actor-${at}`,
       name,
       otherNames,
-      model.kind,
+      mainKind && at % 5 > 0 ? mainKind : model.kind,
       anywhere === null ? placed.commune : (communeName(anywhere) ?? anywhere),
       anywhere ?? placed.communeCode,
       model.layer,

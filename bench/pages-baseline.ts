@@ -1,5 +1,5 @@
 // The pages that two versions share, in turns, on copies of the same data. TOTEM_BENCH_BASELINE names the other installed checkout.
-// Options, as in pages.ts: ACTORS, AWARDS, PAGES, ROUNDS, LINES, PAGES_DATA.
+// Options: ACTORS, AWARDS, PAGES, ROUNDS, LINES, PAGES_DATA.
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -26,7 +26,7 @@ interface Comparison {
 
 /**
  * The signed-in pages that both this checkout and the installed one of TOTEM_BENCH_BASELINE have, on copies of the same data.
- * The two programs take turns. Variables: PAGES, ACTORS, AWARDS, ROUNDS, LINES and PAGES_DATA, as for `pages`.
+ * The two programs take turns. PAGES is a pattern of routes, and PAGES_DATA a folder that keeps the data for the next run.
  */
 export async function benchPagesBaseline(say: Say): Promise<void> {
   const baseline = process.env['TOTEM_BENCH_BASELINE'];
@@ -41,7 +41,7 @@ export async function benchPagesBaseline(say: Say): Promise<void> {
       cpSync(data, dataFolder, { recursive: true });
       apps.push(await startApp({ dataFolder, cwd }));
     }
-    const [before, now] = (await Promise.all(apps.map(({ url }) => signIn(url, url)))) as [Site, Site];
+    const [before, now] = (await Promise.all(apps.map(({ url }) => signIn(url)))) as [Site, Site];
     const comparisons: Comparison[] = [];
     for (const page of await commonPages(before, now, say))
       comparisons.push(await compare(before, now, page));

@@ -53,7 +53,7 @@ export async function grow({ folder, databaseUrl }: Store, from: Size, to: Size)
 }
 
 /** Rows written in SQL are sealed like any others, so that verifications are timed on intact data. */
-async function journalled(ctx: Ctx, work: (tx: Tx) => Promise<unknown>): Promise<void> {
+export async function journalled(ctx: Ctx, work: (tx: Tx) => Promise<unknown>): Promise<void> {
   await record(ctx, { event: 'bench.filled', subject: 'register/bench' }, async (tx) => {
     await work(tx);
     return ok(null);
@@ -87,7 +87,7 @@ async function addUnits(ctx: Ctx, path: string, count: number): Promise<void> {
 }
 
 /** Gives the added actors the values behind their profiles; one in two joins an actor of the example, one in five has a figure. */
-async function describeActors(tx: Tx, first: number): Promise<void> {
+export async function describeActors(tx: Tx, first: number): Promise<void> {
   const added = sql`(select *, substr(slug, 7)::int as place from register.actor
     where case when slug ~ '^actor-[0-9]+$' then substr(slug, 7)::int >= ${first} end) as a`;
   await sql`insert into register.field_value (id, actor_id, field, content, source_id, mark, read_on, entered_at)
@@ -99,7 +99,7 @@ async function describeActors(tx: Tx, first: number): Promise<void> {
   await sql`insert into register.relation (id, from_id, to_id, type, source_id, mark)
     select gen_random_uuid(), a.id, ids[1 + place / 2 % cardinality(ids)], 'member_of', source_id, mark
     from ${added}, (select array_agg(id order by slug) as ids from register.actor where slug !~ '^actor-') as example
-    where place % 2 = 1`.execute(tx);
+    where place % 2 = 1 and ids is not null`.execute(tx);
   await sql`insert into register.actor_figure (id, actor_id, indicator_id, measure, kind, period, number, source_id, mark, read_on, entered_at)
     select gen_random_uuid(), a.id, model.indicator_id, model.measure, model.kind, model.period, place % 90, a.source_id, a.mark, current_date, now()
     from ${added}, (select * from register.actor_figure where number is not null order by rank limit 1) as model

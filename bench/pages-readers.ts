@@ -8,27 +8,13 @@ import { samplesToday } from '../test/browser/samples-today.ts';
 import { visitorAt } from '../test/harness/http-visitor.ts';
 import { exampleMandate, exampleRoles, readersOf } from '../test/harness/readers.ts';
 import type { Visitor } from '../test/harness/visitor.ts';
-import type { World } from '../test/harness/world.ts';
 
-/** A role of the example, the clerk of an organisation without a council yet, or whoever sets up an empty instance. */
-export type Reader = Role | 'new_clerk' | 'installer';
-
-export interface Site {
-  (reader: Reader): Visitor;
-  readonly url: string;
-  /** For the steps of stories that only sign people in. */
-  readonly world: World;
-}
+export type Site = (role: Role) => Visitor;
 
 export interface Page {
   readonly path: string;
-  readonly role: Reader;
+  readonly role: Role;
 }
-
-const ownReaders: Readonly<Record<string, Reader>> = {
-  '/conseil/assemblee': 'new_clerk',
-  '/installation/:token': 'installer',
-};
 
 /** Routes without an extension that answer a stream, a file or a redirection, never a page. */
 const notPages = [
@@ -76,21 +62,14 @@ export const alsoRead: readonly Page[] = [
 ];
 
 /** The example's people, signed in on a running program. */
-export async function signIn(url: string, emptyUrl: string): Promise<Site> {
-  const visitors = new Map<Reader, Visitor>([
-    ['new_clerk', visitorAt(url)],
-    ['installer', visitorAt(emptyUrl)],
-  ]);
-  const visitor = (): Visitor => visitorAt(url);
-  const enter = async (mandate: string): Promise<Visitor> => {
-    const person = visitor();
-    const body = new URLSearchParams({ mandate: exampleId(mandate) });
-    await person.raw('/entrer-comme', { method: 'POST', body });
-    return person;
-  };
-  for (const role of exampleRoles) visitors.set(role, await enter(exampleMandate(role)));
-  const as = (reader: Reader): Visitor => visitors.get(reader) ?? visitor();
-  return Object.assign(as, { url, world: { enter, visitor } as World });
+export async function signIn(url: string): Promise<Site> {
+  const visitors = new Map<Role, Visitor>();
+  for (const role of exampleRoles) {
+    const visitor = visitorAt(url);
+    await visitor.postExactly('/entrer-comme', { mandate: exampleId(exampleMandate(role)) });
+    visitors.set(role, visitor);
+  }
+  return (role) => visitors.get(role) ?? visitorAt(url);
 }
 
 /** Routes that may answer a page: files are known by their extension. */
@@ -126,7 +105,7 @@ export async function findPages(
 }
 
 /** Links of the route's shape first, then the same records as other links name them. */
-function addressesOf({ path }: Route, links: ReadonlySet<string>): string[] {
+export function addressesOf({ path }: Route, links: ReadonlySet<string>): string[] {
   const [, record = '', rest = ''] = /^(.*:\w+)(.*)$/.exec(path) ?? [];
   if (record === '') return [];
   const shape = new RegExp(`^${record.replace(/:\w+/g, '[^/]+')}(?=/|$)`);
@@ -136,9 +115,8 @@ function addressesOf({ path }: Route, links: ReadonlySet<string>): string[] {
 }
 
 async function readFirst(as: Site, route: Route, paths: readonly string[], found: Found): Promise<boolean> {
-  const own = ownReaders[route.path];
   for (const path of paths)
-    for (const role of own ? [own] : readersOf(route)) {
+    for (const role of readersOf(route)) {
       const answer = await as(role).raw(path);
       const body = await answer.text();
       if (answer.status >= 500) throw new Error(`${path} answered ${answer.status}`);

@@ -1,6 +1,6 @@
 // Processor time of other processes, on Linux.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { median } from './load.ts';
 
 /** Seconds on the clock, and of user and system time. */
@@ -23,6 +23,17 @@ export function processorSeconds(pid: number | string): number {
   return statOf(pid)
     .slice(11, 15)
     .reduce((sum, ticks) => sum + ticks / 100, 0);
+}
+
+const parents = new Map<string, number | undefined>();
+
+/** Of this process's children, alive or ended. */
+export function childrenSeconds(): number {
+  const { 13: user = 0, 14: system = 0 } = statOf('self');
+  const all = existsSync('/proc') ? readdirSync('/proc') : [];
+  return all
+    .filter((pid) => parents.getOrInsertComputed(pid, () => statOf(pid)[1]) === process.pid)
+    .reduce((sum, pid) => sum + processorSeconds(pid), (user + system) / 100);
 }
 
 /**

@@ -2,7 +2,6 @@
 
 import { availableParallelism, loadavg } from 'node:os';
 import { benchActorList } from './actor-list.ts';
-import { benchActorPage } from './actor-page.ts';
 import { benchActorTable } from './actor-table.ts';
 import { benchApplicationList } from './application-list.ts';
 import { benchAssignment } from './assignment.ts';
@@ -15,6 +14,7 @@ import { benchCrash } from './crash.ts';
 import { benchDatabaseRestarts } from './database-restarts.ts';
 import { benchDev } from './dev.ts';
 import { benchDossier } from './dossier.ts';
+import { benchEverything } from './everything/run.ts';
 import { benchFailover } from './failover.ts';
 import { benchFirstPage } from './first-page.ts';
 import { benchHall } from './hall.ts';
@@ -34,7 +34,6 @@ import { benchMove } from './move.ts';
 import { benchNationalList } from './national-list.ts';
 import { benchNetwork } from './network.ts';
 import { benchPageViews } from './page-views.ts';
-import { benchPages } from './pages.ts';
 import { benchPagesBaseline } from './pages-baseline.ts';
 import { benchPeer } from './peer.ts';
 import { benchPeopleList } from './people-list.ts';
@@ -52,14 +51,12 @@ import { benchStory } from './story.ts';
 import { benchTableBrowser } from './table-browser.ts';
 import { benchTableFirstUse } from './table-first-use.ts';
 import { benchTableMemory } from './table-memory.ts';
-import { benchTerritoryPage } from './territory-page.ts';
 import { benchUnitSearch } from './unit-search.ts';
 import { benchVerify } from './verify.ts';
 import { benchWordFiles } from './word-files.ts';
 
 const benches = {
-  page: benchActorPage,
-  pages: benchPages,
+  everything: benchEverything,
   'pages-baseline': benchPagesBaseline,
   'page-views': benchPageViews,
   peer: benchPeer,
@@ -96,7 +93,6 @@ const benches = {
   'actor-table': benchActorTable,
   'table-browser': benchTableBrowser,
   'table-first-use': benchTableFirstUse,
-  'territory-page': benchTerritoryPage,
   case: benchCase,
   'table-memory': benchTableMemory,
   'stock-import': benchStockImport,

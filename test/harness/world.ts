@@ -54,19 +54,33 @@ const loaders = {
   example: (ctx: Ctx) => loadExample(ctx, () => {}),
 };
 
+export interface Story {
+  readonly name: string;
+  readonly content: keyof typeof loaders;
+  readonly work: Work;
+}
+
+/** A benchmark that plays the stories itself sets `collect`, and they are then not declared as tests. */
+export const stories: { collect?: (story: Story) => void } = {};
+
+function declare(name: string, content: Story['content'], work: Work): void {
+  if (stories.collect) stories.collect({ name, content, work });
+  else test(name, (t) => play(t, content, work));
+}
+
 /** A test on a migrated, empty database, rolled back at its end. */
 export function onEmpty(name: string, work: Work): void {
-  test(name, (t) => play(t, 'empty', work));
+  declare(name, 'empty', work);
 }
 
 /** A test where the people of the example begin with nothing, rolled back at its end. */
 export function onPeople(name: string, work: Work): void {
-  test(name, (t) => play(t, 'people', work));
+  declare(name, 'people', work);
 }
 
 /** A test on the Grenoble example, rolled back at its end. */
 export function story(name: string, work: Work): void {
-  test(name, (t) => play(t, 'example', work));
+  declare(name, 'example', work);
 }
 
 /** A story that is given the path of a file of ../shared/data, and is skipped where that file is absent. */
@@ -125,6 +139,8 @@ export function worldOn(
     onlineRegister?: AppParts['onlineRegister'];
     onlineMaps?: AppParts['onlineMaps'];
     data?: Ctx['data'];
+    /** Stands between the visitors and the program. */
+    relay?: (request: Request, app: ReturnType<typeof createApp>) => Promise<Response>;
   },
 ): World {
   const { example, sandbox = true, publicUrl = 'http://localhost:3000' } = options;
@@ -149,7 +165,7 @@ export function worldOn(
   };
   const app = createApp(parts);
   const visitorOf = (app: ReturnType<typeof createApp>, parts: AppParts): Visitor => {
-    const visitor = new Visitor(app);
+    const visitor = new Visitor((request) => options.relay?.(request, app) ?? app(request));
     if (sandbox && probesFolder) visitor.beforeSending = (form) => probe(parts, source, form, currentStory);
     return visitor;
   };
