@@ -81,7 +81,7 @@ async function readableFile(
       figures: cited(deposit.content, (_key, criterion) => `${base}/depots/${version}#frozen-${criterion}`),
     };
   if (!ours || candidature.standing === 'historical') return null;
-  const draft = frozenPart((await readWrittenPart(ctx, candidature)).toFreeze);
+  const draft = frozenPart((await readWrittenPart(ctx, candidature, [], () => false)).toFreeze);
   return { version: null, figures: cited(draft, (key) => `${base}/dossier/chiffres#chiffre-${key}`) };
 }
 

@@ -58,7 +58,7 @@ export async function listAnnounced(ctx: Ctx, slug?: string): Promise<Announced[
 
 /** The dossier's figures that have a value, a source and a date, without the team's remarks. */
 export async function publishableFigures(ctx: Ctx, candidature: Candidature): Promise<AnnouncedFigure[]> {
-  const { figures } = frozenPart((await readWrittenPart(ctx, candidature)).toFreeze);
+  const { figures } = frozenPart((await readWrittenPart(ctx, candidature, [], () => false)).toFreeze);
   return candidature.call.content.indicators.flatMap(({ key, name, definition }) => {
     const filled = figures.find((one) => one.indicator === key)?.figure;
     if (!filled || !('given' in filled)) return [];

@@ -89,7 +89,7 @@ async function renewalOffer(visit: Visit, { slug, organisationId }: Candidature)
 export async function noLongerAsked({ ctx, lang }: Visit, candidature: Candidature): Promise<VNode | null> {
   const removed = await removedItems(ctx, candidature);
   if (removed.length === 0) return null;
-  const { toFreeze: draft } = await readWrittenPart(ctx, candidature);
+  const { toFreeze: draft } = await readWrittenPart(ctx, candidature, [], () => false);
   const textOf = ({ kind, key }: CallItem): string | null | undefined => {
     if (kind === 'question') {
       const answer = draft.answers.find((one) => one.question === key);

@@ -45,7 +45,7 @@ export async function copyBefore(ctx: Pick<Ctx, 'db'>, candidatureId: string): P
 
 /** The same figures and the public commitments as they are now, each with what happened to it and where that is read. */
 export async function copyAfter(ctx: Ctx, candidature: Candidature): Promise<AuditCopy> {
-  const { toFreeze } = await readWrittenPart(ctx, candidature);
+  const { toFreeze } = await readWrittenPart(ctx, candidature, [], () => false);
   const followed = await readFollowUp(ctx, candidature.id);
   const today = civilDay(ctx.now());
   const plan = await readOutcome(ctx, await followedPlanId(ctx, candidature.id, today), today);
