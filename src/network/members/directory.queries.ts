@@ -12,6 +12,7 @@ import {
 } from '../model/directory.rules.ts';
 import type { Member } from '../model/member.rules.ts';
 import { declaredIn } from '../model/series.rules.ts';
+import { countsOf } from '../model/totals.rules.ts';
 import { archivedOrganisations } from '../summary/archived.queries.ts';
 import { type OwnSite, ownSummary } from '../summary/queries.ts';
 
@@ -85,7 +86,7 @@ export async function liveDirectory(
 ): Promise<ReadDirectory | null> {
   const territory = await findScope(ctx, 'territory', id);
   if (!territory) return null;
-  const { entries, outline, totals } = await ownSummary({ ...ctx, territory }, site);
+  const { entries, outline } = await ownSummary({ ...ctx, territory }, site);
   if (entries.length === 0 && !evenIfEmpty) return null;
   return {
     id,
@@ -96,6 +97,6 @@ export async function liveDirectory(
     perimeter: (await countedPerimeter({ ...ctx, territory })).codes,
     archived: await archivedOrganisations({ ...ctx, territory }),
     declared: null,
-    champions: totals.find((one) => one.definition === 'latest_cohort') ?? null,
+    champions: countsOf({ outline, entries }).find((one) => one.definition === 'latest_cohort') ?? null,
   };
 }

@@ -83,7 +83,7 @@ export function totalPath(
 
 const undated = { year: null, known: null, of: null, figureYears: null, date: null } as const;
 
-function counts({ outline, entries }: Directory): Total[] {
+export function countsOf({ outline, entries }: Directory): Total[] {
   const [cohort] = outline.cohorts;
   const totals: Total[] = [
     { ...undated, measure: 'organisations', definition: 'listed', value: entries.length, path: '/acteurs' },
@@ -189,7 +189,7 @@ export function totalsOf(directory: Directory, thisYear: number): Total[] {
       value === undefined ? [] : { year, value },
     );
   return [
-    ...counts(directory),
+    ...countsOf(directory),
     ...jobTotals(directory, thisYear, false),
     ...years.flatMap((year) => yearTotal(directory, 'raised', year, raisedIn(year))),
   ];

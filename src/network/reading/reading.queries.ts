@@ -17,7 +17,7 @@ import {
 import { type SummaryParts, summaryPartsShape } from '../model/summary-parts.rules.ts';
 import { withListedChampions, withoutFictitious } from '../model/totals.rules.ts';
 import { summaryParts } from '../summary/parts.queries.ts';
-import { ownSummary } from '../summary/queries.ts';
+import { ownSummary, summaryPages, summaryTotals } from '../summary/queries.ts';
 import { hostedFiles, type ReadChampions, readChampions, remoteFiles } from './champions.queries.ts';
 import {
   attempt,
@@ -88,9 +88,11 @@ async function readHosted(ctx: Ctx, target: Target, reach: Reach): Promise<Publi
   const territory =
     target.territoryId === null ? null : await findScope(ctx, 'territory', target.territoryId);
   if (!territory) throw new ReadError('NOT_TOTEM');
-  const { outline, entries, totals, hashes } = await ownSummary({ ...ctx, territory }, reach);
+  const own = await ownSummary({ ...ctx, territory }, reach);
+  const { outline, entries } = own;
   const parts = await summaryParts({ ...ctx, territory });
-  const version = sha256(JSON.stringify([outline, totals, hashes, parts]));
+  const content = [outline, summaryTotals(own).totals, summaryPages(own).hashes, parts];
+  const version = sha256(JSON.stringify(content));
   if (version === target.version) return 'unchanged';
   const issuer = { origin: issuerOrigin(reach.publicUrl), keys: (await keyRing(ctx)).keys };
   return { outline, entries, parts, publicKey: null, issuer, version };

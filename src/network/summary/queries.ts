@@ -4,6 +4,7 @@ import { type Cohort, listCohorts, membersOf } from '#champions/public.ts';
 import { cached } from '#journal/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
+import { memoize } from '#kit/base/memoize.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type Scope, scopedPath } from '#kit/context/scope.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -38,7 +39,6 @@ import {
   limits,
   type Outline,
   oneLine,
-  type Total,
 } from '../model/summary.rules.ts';
 import { territoryTotalsOf } from '../model/territory-totals.rules.ts';
 import {
@@ -55,12 +55,9 @@ export interface OwnSite {
 }
 
 export interface OwnSummary extends Directory {
-  readonly totals: Total[];
-  readonly jobsAtLeast: Total[];
-  readonly territoryTotals: Total[];
-  readonly pages: readonly (readonly Entry[])[];
-  /** Of each `pageText`. */
-  readonly hashes: string[];
+  readonly today: string;
+  /** Of the perimeter. */
+  readonly codes: readonly string[];
 }
 
 type TerritoryCtx = Ctx & { readonly territory: Scope };
@@ -112,7 +109,7 @@ export async function publicEntries(
   ctx: TerritoryCtx,
   slugs: ReadonlySet<string>,
 ): Promise<Map<string, Entry>> {
-  const rows = (await publicDirectory(ctx)).filter((row) => slugs.has(row.slug));
+  const rows = await publicDirectory(ctx, slugs);
   const entries = await withFacts(ctx, rows.map(entryOf));
   return new Map(entries.map((entry) => [entry.slug, entry]));
 }
@@ -202,23 +199,25 @@ export function pageText(organisations: readonly Entry[]): string {
 }
 
 async function readSummary(ctx: TerritoryCtx, site: OwnSite): Promise<OwnSummary> {
-  const today = civilDay(ctx.now());
   const rows = await publicDirectory(ctx);
   const whole = {
     outline: await outlineOf(ctx, site, rows),
     entries: await withFacts(ctx, rows.map(entryOf)),
   };
   const directory = withListedChampions(site.example ? whole : withoutFictitious(whole));
-  const pages = inGroups(directory.entries, pageBytes, limits.entriesPerPage);
-  return {
-    ...directory,
-    totals: totalsOf(directory, yearOf(today)),
-    jobsAtLeast: jobsAtLeastOf(directory, yearOf(today)),
-    territoryTotals: territoryTotalsOf(directory, (await countedPerimeter(ctx)).codes, today),
-    pages,
-    hashes: pages.map((page) => sha256(pageText(page))),
-  };
+  return { ...directory, today: civilDay(ctx.now()), codes: (await countedPerimeter(ctx)).codes };
 }
+
+export const summaryTotals = memoize((summary: OwnSummary) => ({
+  totals: totalsOf(summary, yearOf(summary.today)),
+  jobsAtLeast: jobsAtLeastOf(summary, yearOf(summary.today)),
+  territoryTotals: territoryTotalsOf(summary, summary.codes, summary.today),
+}));
+
+export const summaryPages = memoize(({ entries }: OwnSummary) => {
+  const pages = inGroups(entries, pageBytes, limits.entriesPerPage);
+  return { pages, hashes: pages.map((page) => sha256(pageText(page))) };
+});
 
 export const ownSummary: (ctx: TerritoryCtx, site: OwnSite) => Promise<OwnSummary> = cached({
   limit: 2,

@@ -6,17 +6,15 @@ import { publishedLists } from '#proof/public.ts';
 import { networkWords } from '../model/messages.ts';
 import { summaryFormat } from '../model/summary.rules.ts';
 import { summaryParts } from './parts.queries.ts';
-import { ownSummary, pageText } from './queries.ts';
+import { ownSummary, pageText, summaryPages, summaryTotals } from './queries.ts';
 
 /** GET /.well-known/totem.json: the signed summary, or with `?page=1` a page of the directory that it signs. */
 export const showSummary: Screen = async ({ ctx, site, url, lang }) => {
   const { territory } = ctx;
   const notFound = (): Response => json({ error: 'NOT_FOUND' }, 404);
   if (!territory) return notFound();
-  const { outline, totals, jobsAtLeast, territoryTotals, pages, hashes } = await ownSummary(
-    { ...ctx, territory },
-    site,
-  );
+  const own = await ownSummary({ ...ctx, territory }, site);
+  const { pages, hashes } = summaryPages(own);
   const asked = url.searchParams.get('page');
   if (asked !== null) {
     const page = /^\d+$/.test(asked) ? pages[Number(asked) - 1] : undefined;
@@ -27,10 +25,8 @@ export const showSummary: Screen = async ({ ctx, site, url, lang }) => {
   const statusLists = await publishedLists(ctx);
   const summary = await signedDocument(ctx, {
     format: summaryFormat,
-    ...outline,
-    totals,
-    jobsAtLeast,
-    territoryTotals,
+    ...own.outline,
+    ...summaryTotals(own),
     pages: hashes,
     statusLists,
     ...(await summaryParts({ ...ctx, territory })),

@@ -17,7 +17,7 @@ import { figuresFor, shownTotals, wholeTotals } from '../model/totals.rules.ts';
 import { membersIn } from '../national/network.rules.ts';
 import { readNetwork } from '../national/queries.ts';
 import { shownMeasures } from '../national/table.component.tsx';
-import { ownSummary } from '../summary/queries.ts';
+import { ownSummary, summaryTotals } from '../summary/queries.ts';
 import { connectionSection, mayConnect } from './forms.page.tsx';
 import { territoryWords } from './messages.ts';
 import { findOffice } from './queries.ts';
@@ -71,7 +71,7 @@ async function comparedOf({ ctx, site }: Visit, office: Office | undefined): Pro
   if ((await ownSites(ctx)).has(territory.id)) return null;
   // An office of an earlier release gives the medians of whole directories.
   const select = medians.territoryTotals ? shownTotals : wholeTotals;
-  const totals = select(await ownSummary({ ...ctx, territory }, site));
+  const totals = select(summaryTotals(await ownSummary({ ...ctx, territory }, site)));
   return { medians, totals, url: scopedPath('territory', territory, '/').replace(/\/$/, '') };
 }
 

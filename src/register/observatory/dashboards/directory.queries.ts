@@ -51,9 +51,9 @@ async function summariesByRank(ctx: Reader): Promise<Map<number, DirectoryRow['s
 }
 
 /** The directory as a visitor reads it, with what each organisation brings to the dashboard's totals. */
-export async function publicDirectory(reader: Reader): Promise<DirectoryRow[]> {
+export async function publicDirectory(reader: Reader, slugs?: ReadonlySet<string>): Promise<DirectoryRow[]> {
   const ctx = publicReader(reader);
-  const rows = await listedRows(ctx);
+  const rows = (await listedRows(ctx)).filter((row) => slugs?.has(row.slug) ?? true);
   const figures = new Map((await publicFigureRows(ctx)).map((one) => [one.id, one.years]));
   const summaries = await summariesByRank(ctx);
   const corrected = await correctedJobYears(ctx);
