@@ -227,6 +227,17 @@ export async function readRelations(
   }));
 }
 
+/** The sources of the territory's listed actors, and of their links. */
+export async function citedSources(ctx: Reader): Promise<{ source: FactSource }[]> {
+  const query = sql<{ source: SourceJson }>`
+    with link as (select r.id, r.source_id from ${listedRelations(ctx)} where ${touchingTerritory(ctx)})
+    select to_jsonb(s) as source from register.source as s where id in (
+      select unnest(array[source_id, siren_source_id]) from register.actor where ${listedFor(ctx)} and ${owned(ctx)}
+      union select source_id from link
+      union select source_id from register.relation_witness where relation_id in (select id from link))`;
+  return (await query.execute(ctx.db)).rows.map(({ source }) => ({ source: readSource(source) }));
+}
+
 export interface ActorProfile {
   readonly actor: Actor;
   /** Every link this actor has, from it and towards it. */

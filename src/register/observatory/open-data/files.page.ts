@@ -8,7 +8,8 @@ import { openToAll } from '#kit/http/open-route.ts';
 import { streamOf } from '#kit/http/stream-of.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inStep } from '#kit/jobs/export-progress.ts';
-import { attributionsOf } from '#register/actors/actors/json.rules.ts';
+import { citedSources } from '#register/actors/actors/actor.queries.ts';
+import { attributionsOf, sourcesOf } from '#register/actors/actors/json.rules.ts';
 import type { Actor, FactSource } from '#register/actors/core/actor.rules.ts';
 import { registerMediaTypes } from '#register/actors/core/media-types.rules.ts';
 import { importPermissions } from '#register/actors/core/permissions.ts';
@@ -26,7 +27,6 @@ import {
   relationFileColumns,
   teamCells,
 } from '#register/actors/model/export-columns.rules.ts';
-import { everyActor } from '#register/actors/model/filters.rules.ts';
 import { readFilters } from '#register/actors/search/read-filters.rules.ts';
 import { aboutInFiles } from './about.page.ts';
 import {
@@ -43,7 +43,6 @@ import { fileTotals } from './totals.queries.ts';
 import {
   actorsGeoJsonFile,
   actorsJsonFile,
-  CitedSources,
   figuresJsonFile,
   relationsJsonFile,
   tableChunks,
@@ -168,13 +167,8 @@ export const showFiguresSchema: Screen = (visit) => json(figureSchema(visit.lang
 /** GET /acteurs-lisezmoi.txt: what stands beside the files: perimeter, columns, sources, attributions to repeat. */
 export const showActorsReadme: Screen = async (visit) => {
   const { ctx, lang } = visit;
-  const chosen = await chooseActors(ctx, { filters: everyActor, sort: 'name', page: 1 });
-  const cited = new CitedSources();
-  for await (const some of actorBatches(ctx, chosen)) cited.add(some, []);
-  for await (const some of await relationBatches(ctx)) cited.add([], some);
   const about = await aboutInFiles(ctx, lang);
-  const text = readmeText(cited.members().sources, lang, about, await actorColumnsOf(ctx));
-  return textFile(text);
+  return textFile(readmeText(sourcesOf([], await citedSources(ctx)), lang, about, await actorColumnsOf(ctx)));
 };
 
 function textFile(text: string): Response {
