@@ -168,9 +168,11 @@ export async function keepCopyBefore(
   return folder;
 }
 
+const copyKeptMs = 35 * 86_400_000;
+
 /** These copies hold people who have been erased since, so they expire like backups. */
 export async function deleteOldUpgradeCopies(dataFolder: string, now: Date): Promise<void> {
-  const oldest = now.toTemporalInstant().subtract({ hours: 35 * 24 }).epochMilliseconds;
+  const oldest = now.getTime() - copyKeptMs;
   for (const name of existsSync(dataFolder) ? await readdir(dataFolder) : [])
     if (name.startsWith(formerPrefix) && Number(name.slice(formerPrefix.length)) < oldest)
       await rm(join(dataFolder, name), { recursive: true, force: true });

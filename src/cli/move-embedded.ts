@@ -85,7 +85,7 @@ function stepsOn(source: ConnectionSource): RunStep {
 /** The template is emptied if it has migrations that the rows have not been through. Creating a database takes more memory. */
 async function dropLaterTemplate(connection: Connection, { migrations }: Manifest): Promise<void> {
   const applied = await appliedMigrations(connection);
-  if (applied.entries().every(([name, sha256]) => migrations[name] === sha256)) return;
+  if ([...applied].every(([name, sha256]) => migrations[name] === sha256)) return;
   await connection.exec(`drop schema ${await schemasOf([...applied.keys()])} cascade`);
 }
 

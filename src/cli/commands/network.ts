@@ -48,7 +48,7 @@ function readOrder({
   return (action === 'add' || action === 'remove') && subject !== null ? { ...order, action } : null;
 }
 
-async function run(settings: Settings, order: NetworkOrder): Promise<NetworkAnswer> {
+async function run(settings: Settings, io: Io, order: NetworkOrder): Promise<NetworkAnswer> {
   try {
     return await asOperator(settings, io, async (ctx) => {
       // Without a port: another instance may be listening on this one's default.
@@ -80,7 +80,7 @@ export async function networkCommand(call: Call<'network'>, io: Io): Promise<Exi
   const w = inLang(words, io.lang);
   const order = readOrder(call);
   if (!order) return fail(io, 2, 'BAD_OPTIONS', w.usage);
-  const answer = await run(call.settings, order);
+  const answer = await run(call.settings, io, order);
   if ('error' in answer) return fail(io, 1, answer.error, refusals[answer.error][io.lang]);
   const { territories } = answer;
   if (io.json) io.out(JSON.stringify(answer));
