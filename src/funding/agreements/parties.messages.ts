@@ -5,9 +5,10 @@ import { type Parties, type Side, sides } from '../model/parties.rules.ts';
 export const partyWords = {
   title: { fr: 'Compléter ou corriger les parties', en: 'Complete or correct the parties' },
   toComplete: { fr: 'Convention à compléter', en: 'Agreement to complete' },
+  complete: { fr: 'Compléter la convention', en: 'Complete the agreement' },
   yoursMissing: {
-    fr: 'Il manque votre adresse ou votre représentant.',
-    en: 'Your address or representative is missing.',
+    fr: 'Il manque votre adresse ou votre représentant. Complétez la convention avant de la signer.',
+    en: 'Your address or representative is missing. Complete the agreement before you sign it.',
   },
   bothMissing: {
     fr: 'Il manque l’adresse ou le représentant de chaque partie.',

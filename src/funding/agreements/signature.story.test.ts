@@ -22,6 +22,8 @@ import { signatureOf } from '../model/signature.rules.ts';
 import { bankRefusals, paymentWords } from '../payments/messages.ts';
 import { clauses } from './documents.messages.ts';
 
+import { partyWords } from './parties.messages.ts';
+
 const idOf = (file: string): string => file.split('/').at(-1) ?? '';
 
 async function stageOf(world: World): Promise<Stage> {
@@ -65,6 +67,7 @@ onPeople('a loan without a signed copy is paid only by an approver who is told, 
   const holder = await world.enter('mandate/beneficiary-1');
   (await manager.get('/mon-espace')).shows(signatureWords.obtain);
   (await holder.get('/mon-espace')).shows(signatureWords.sendFirst);
+  assert.equal((await holder.get(files[0])).link(partyWords.complete), `${files[0]}/parties`);
 
   const page = await operator.get(`${paymentsPath}/ordres/${single.id}/approbation`);
   const form = page.shows(signatureNames.missing, signatureWords.warning).form(paymentWords.approve);

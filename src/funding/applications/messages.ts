@@ -167,7 +167,10 @@ export const expectedWords = {
     en: 'The signed agreement was rejected. The beneficiary has to send a new copy.',
   },
   review: { fr: 'Le gestionnaire examine un rapport.', en: 'The manager is reviewing a report.' },
-  pay: { fr: 'Montant à payer : {amount}.', en: 'Amount to pay: {amount}.' },
+  pay: {
+    fr: 'Le financeur doit verser {amount} au bénéficiaire.',
+    en: 'The funder has to pay {amount} to the beneficiary.',
+  },
   repay: {
     fr: 'Trop-perçu à rembourser : {amount}. Les versements dépassent l’aide due pour les dépenses justifiées.',
     en: 'Overpayment to repay: {amount}. The payments exceed the funding due for the documented costs.',

@@ -4,6 +4,8 @@ import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { Crumb } from '#kit/ui/page.tsx';
 import { countHolders } from '#people/public.ts';
+import { partiesParts } from '../agreements/parties.component.tsx';
+import { partyWords } from '../agreements/parties.messages.ts';
 import { amendmentSteps } from '../amendments/section.component.tsx';
 import { duesOf, hasLapsed, lateReport } from '../applications/deadlines.rules.ts';
 import { exchangeActions } from '../applications/filing.component.tsx';
@@ -190,6 +192,11 @@ export async function applicationActions(
       ? [{ path: inBooks(paymentsPath, call.envelope.standing), label: w.payments }]
       : [];
   const awaitsApproval = orders.some((one) => one.state === 'prepared');
+  const isIncomplete =
+    reader === 'applicant' && awaited.includes('sendCopy') && (await partiesParts(reading)).card;
+  const completion = isIncomplete
+    ? [{ path: `${applicationPath(id)}/parties`, label: partyWords.complete[visit.lang] }]
+    : [];
   const next = [
     ...urgent,
     ...invitation.next,
@@ -198,7 +205,7 @@ export async function applicationActions(
     ...approvalLinks(reading, orders),
     ...reminderLinks(reading),
     ...(awaitsApproval ? [] : payments),
-    ...links(awaited),
+    ...awaited.flatMap((step) => [...(step === 'sendCopy' ? completion : []), ...links([step])]),
   ];
   const rest = (Object.keys(steps) as Step[]).filter(
     (step) => !awaited.includes(step) && !sectionSteps.includes(step),

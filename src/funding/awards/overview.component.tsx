@@ -1,12 +1,13 @@
 // The first tab of an award: what is paid, its tranches in time, and what releases the next.
 
 import type { ComponentChildren, VNode } from 'preact';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatShortDate } from '#kit/dates/partial-date.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Card } from '#kit/ui/record/card.tsx';
 import { type Stage, Stages } from '#kit/ui/record/stages.tsx';
+import { TypedText } from '#kit/ui/typed-text.tsx';
 import { RepaymentCard } from '../agreements/repayment.component.tsx';
 import { Amendments } from '../amendments/section.component.tsx';
 import type { Reading } from '../applications/list.component.tsx';
@@ -54,12 +55,13 @@ function trancheStage(award: Award, tranche: TrancheNow, isAwaited: boolean, lan
   const isWaiting = state === 'waiting';
   const lines = [
     ...payments.flatMap((one) => [formatAmount(one.cents, lang), w.paidOn(formatShortDate(one.day, lang))]),
-    ...unpaid.flatMap((part) => [
-      formatAmount(part.cents, lang),
-      part.state === 'waiting' && hasPlannedDays(award)
-        ? w.plannedFor(formatShortDate(dueOn, lang))
-        : trancheStateNames[part.state][lang],
-    ]),
+    ...unpaid.map((part) => {
+      const sum = formatAmount(part.cents, lang);
+      const name = trancheStateNames[part.state][lang];
+      if (part.state === 'waiting' && hasPlannedDays(award))
+        return `${sum}\n${w.plannedFor(formatShortDate(dueOn, lang))}`;
+      return payments.length + unpaid.length > 1 ? w.part(name, sum) : `${sum}\n${name}`;
+    }),
     ...(released > 0n ? [w.released(formatAmount(released, lang))] : []),
   ];
   const pending = isWaiting && !isAwaited ? 'to-come' : 'current';
@@ -98,12 +100,45 @@ function stagesOf(reading: AwardReading): Stage[] {
   ];
 }
 
+/** Of a tranche that is granted in part: why, and what releases the rest. Not for the public. */
+function RestFacts({
+  award,
+  reader,
+  visit,
+  tranche,
+}: AwardReading & { readonly tranche: TrancheNow }): VNode | null {
+  const { lang } = visit;
+  const rest = unpaidParts(tranche).find((one) => one.state === 'rest');
+  if (!rest) return null;
+  const w = inLang(timelineWords, lang);
+  const report = acceptedReports(award).findLast((one) => one.trancheId === tranche.id);
+  const reasons = (report?.costReviews.at(-1) ?? report?.review)?.reasons;
+  const release = releasesFor(reader)[releaseOf(award, { ...tranche, state: 'waiting' })];
+  return (
+    <>
+      {isDue(tranche) && (
+        <Fact term={w.part(trancheStateNames.rest[lang], formatAmount(rest.cents, lang))}>
+          {release[lang]}
+        </Fact>
+      )}
+      {reasons && (
+        <Fact term={w.reasons}>
+          <TypedText text={reasons} />
+        </Fact>
+      )}
+    </>
+  );
+}
+
+function releasesFor(reader: Reading['reader']): Record<keyof typeof releaseWords, Said> {
+  return reader === 'applicant' ? { ...releaseWords, ...holderReleaseWords } : releaseWords;
+}
+
 function Timeline(reading: AwardReading): VNode {
   const { award, orders, reader, visit } = reading;
   const { lang } = visit;
   const w = inLang(timelineWords, lang);
   const next = nextPayment(award);
-  const releases = reader === 'applicant' ? { ...releaseWords, ...holderReleaseWords } : releaseWords;
   const { committed = 0n, payable = 0n, ordered = 0n } = next?.balances ?? {};
   return (
     <Card id="calendrier" title={w.title}>
@@ -116,8 +151,9 @@ function Timeline(reading: AwardReading): VNode {
               <Fact term={applicationWords.condition[lang]}>{conditionSaid(next, lang)}</Fact>
             )}
             {reader !== 'public' && (
-              <Fact term={w.releasedBy}>{releases[releaseOf(award, next, orders)][lang]}</Fact>
+              <Fact term={w.releasedBy}>{releasesFor(reader)[releaseOf(award, next, orders)][lang]}</Fact>
             )}
+            {reader !== 'public' && <RestFacts {...reading} tranche={next} />}
           </dl>
         </div>
       )}

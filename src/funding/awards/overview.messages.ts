@@ -18,6 +18,7 @@ export const timelineWords = {
     en: (rank: number, sum: string) => `Next payment: ${sum} (instalment ${rank})`,
   },
   releasedBy: { fr: 'Pour le débloquer', en: 'To release it' },
+  reasons: { fr: 'Motifs du gestionnaire', en: 'Manager’s reasons' },
 } as const;
 
 /** What releases a tranche. */
@@ -47,8 +48,8 @@ export const releaseWords = {
     en: 'The report has been submitted, and the manager must accept it.',
   },
   payable: {
-    fr: 'La condition est remplie : le gestionnaire prépare le paiement.',
-    en: 'The condition is met, and the manager prepares the payment.',
+    fr: 'Ce montant est accordé : le gestionnaire prépare le paiement.',
+    en: 'This amount is granted, and the manager prepares the payment.',
   },
   newCopy: {
     fr: 'Le bénéficiaire envoie un nouvel exemplaire de la convention signée.',

@@ -105,11 +105,17 @@ onPeople('an instalment that is approved in part shows that part, and the rest',
   const holder = await world.enter('mandate/beneficiary-1');
   await fills(holder, `${file}/rapport`, { kind: 'tranche', said: 'Fait.', spent: '90 000' }, 'factures.pdf');
   const review = (await manager.get(`${file}/examen`)).form(stepWords.conclude);
-  await manager.send(review, { outcome: 'accepted', reasons: 'Vu.', amount: '11 000,16' });
+  await manager.send(review, { outcome: 'accepted', reasons: 'Une facture manque.', amount: '11 000,16' });
   const timeline = async (): Promise<string> => plain((await holder.get(file)).text);
   const schedule = async (): Promise<string> =>
     plain((await holder.get(tabPath(await stage.application(id), 'comptes'))).text);
-  assert.match(await timeline(), /11 000,16 € ?À payer ?9 000,06 € ?Reste à justifier/);
+  assert.match(await timeline(), /À payer : 11 000,16 € ?Reste à justifier : 9 000,06 €/);
+  assert.match(await timeline(), /Le financeur doit verser 11 000,16 € au bénéficiaire/);
+  assert.match(
+    await timeline(),
+    /9 000,06 € ?Remettez un rapport.*Motifs du gestionnaire ?Une facture manque/,
+  );
+  (await world.visitor().get(file)).lacks('Une facture manque');
   assert.match(await schedule(), /À payer : 11 000,16 € ?Reste à justifier : 9 000,06 €/);
   const accepted = (await deliveredMail(world)).find((one) => one.subject.startsWith('Rapport accepté'));
   assert.match(plain(accepted?.text ?? ''), /Tranche 2 [^:]*: 11 000,16 €/);
