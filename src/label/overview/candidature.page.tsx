@@ -58,7 +58,12 @@ import { recordWords } from '../corrections/messages.ts';
 import { correctionPath } from '../elsewhere/past/paths.rules.ts';
 import { agendaWords } from '../examination/committee/messages.ts';
 import { committeeDay } from '../examination/committee/session.queries.ts';
-import { CredentialLink, notified, PublicDecisions } from '../examination/decisions/decision.component.tsx';
+import {
+  CredentialLink,
+  GrantLine,
+  notified,
+  PublicDecisions,
+} from '../examination/decisions/decision.component.tsx';
 import { grantedLabels } from '../examination/decisions/grants.queries.ts';
 import { decisionWords } from '../examination/decisions/messages.ts';
 import { readDecisions } from '../examination/decisions/queries.ts';
@@ -253,8 +258,10 @@ export const showCandidature: Screen = async (visit) => {
     if (!known || known.isExternal) return announcedPage(visit, announced);
     const { actions, body } = await recordPage(visit, known, true);
     const isLabelled = withValidity(known, visit.ctx.now()).isInForce;
-    if (publicStates.includes(known.state))
-      return announcedPage(visit, announced, { actions, body, isLabelled });
+    const grant = isLabelled && (
+      <GrantLine visit={visit} candidature={known} decisions={await readDecisions(visit.ctx, [known.id])} />
+    );
+    if (publicStates.includes(known.state)) return announcedPage(visit, announced, { actions, body, grant });
     const votes = await citedDeliberations(visit.ctx, `label/candidature/${known.id}`);
     const council = votes.length > 0 && <CouncilSupport visit={visit} deliberations={votes} />;
     return announcedPage(visit, announced, { actions, body: council });

@@ -143,7 +143,7 @@ for (const monthlyMeetings of [true, null])
       page.shows('23 novembre 2027');
       const badge = page.root.querySelector('[aria-labelledby="standing"] .badge');
       assert.equal(badge?.text.toLowerCase(), shownStateNames.expired.fr);
-      assert.doesNotMatch(page.text, /tient ses engagements/);
+      assert.doesNotMatch(page.text, /doit mener son projet/);
     },
   );
 

@@ -38,7 +38,8 @@ interface Props {
   readonly visit: Visit;
   readonly shown: ShownPage;
   readonly isPreview?: boolean;
-  readonly isLabelled?: boolean | undefined;
+  /** While it holds the label: the decision that gave it. */
+  readonly grant?: VNode | false | undefined;
   /** The plan's last published review. */
   readonly review?: VNode | null | undefined;
 }
@@ -137,12 +138,13 @@ function Hero(props: Props): VNode {
       <div>
         <p class="campaign-kicker">{w.kicker(content.call[lang])}</p>
         <Title>{content.title[lang]}</Title>
-        {props.isLabelled && (
+        {props.grant && (
           <p class="campaign-hashtag" data-labelled>
             {w.labelled}
           </p>
         )}
-        {hashtag && <p class={props.isLabelled ? undefined : 'campaign-hashtag'}>#{hashtag}</p>}
+        {props.grant}
+        {hashtag && <p class={props.grant ? undefined : 'campaign-hashtag'}>#{hashtag}</p>}
         <p class="campaign-pitch" lang={langOf(pitch, lang)}>
           {textIn(pitch, lang)}
         </p>

@@ -25,7 +25,7 @@ export async function announcedAt({ ctx, params }: Visit): Promise<Announced | u
 interface Procedure {
   readonly actions?: readonly PageAction[] | undefined;
   readonly body: ComponentChildren;
-  readonly isLabelled?: boolean;
+  readonly grant?: VNode | false;
 }
 
 export async function announcedPage(
@@ -51,7 +51,7 @@ export async function announcedPage(
         <AnnouncementPage
           visit={visit}
           shown={await readShownPage(visit.ctx, announced)}
-          isLabelled={procedure?.isLabelled}
+          grant={procedure?.grant}
           review={await visit.site.publishedReview?.(visit, announced)}
         />
         {!isOurs && <Actions visit={visit} shown={actions} folded={[]} />}

@@ -50,8 +50,8 @@ const acts: Readonly<Record<ExpectedAct, Said>> = {
   },
   decide: { fr: 'L’autorité décide', en: 'The authority decides' },
   keep_commitments: {
-    fr: 'L’équipe tient ses engagements',
-    en: 'The team carries out its commitments',
+    fr: 'L’équipe doit mener son projet et en rendre compte',
+    en: 'The team has to carry out its project and report on it',
   },
   open_audit: {
     fr: 'La première période est terminée : la direction du programme ouvre le bilan du label',

@@ -20,7 +20,7 @@ import { type DecisionText, overallKey, periodOf, wayAfter } from './decision.ru
 import { labelCredentialPath } from './grants.rules.ts';
 import { decisionLetterWords } from './letter.messages.ts';
 import { decisionWords } from './messages.ts';
-import { decisionName, reasonWords } from './names.messages.ts';
+import { authorName, decisionName, reasonWords } from './names.messages.ts';
 import { type Appeal, type Decision, type DecisionAct, presentText } from './queries.ts';
 import { noticeWords, teamDecisionWords } from './team.messages.ts';
 
@@ -182,7 +182,7 @@ export function DecisionNotified({ visit, candidature, decision, children }: Dec
     <>
       <p class="lead">{`${name.charAt(0).toUpperCase()}${name.slice(1)}.`}</p>
       <p>
-        {w.takenOn(formatDay(act.at, lang), act.capacity[lang])}{' '}
+        {w.takenOn(formatDay(act.at, lang), authorName(act.capacity, lang))}{' '}
         {periodOf(outcome) !== null &&
           (act.until === null ? said.untilUnknown : valid(formatPartialDate(act.until, lang)))}
         {end !== null && end !== act.until && ` ${said.untilSince(formatPartialDate(end, lang))}`}
@@ -196,6 +196,31 @@ export function DecisionNotified({ visit, candidature, decision, children }: Dec
 /** The decisions that were taken, the last one first: the others are drafts that nobody else sees. */
 export function notified(decisions: readonly Decision[]): (Decision & { readonly act: DecisionAct })[] {
   return decisions.flatMap(({ act, ...one }) => (act === null ? [] : [{ ...one, act }])).reverse();
+}
+
+function extractPath({ slug }: Candidature, number: number): string {
+  return `/candidatures/${slug}/decisions/${number}/extrait.pdf`;
+}
+
+/** At the top of the public page of a label in force: who granted it, when, and until when. */
+export function GrantLine({
+  visit,
+  candidature,
+  decisions,
+}: Omit<PublicDecisionsProps, 'ours'>): VNode | null {
+  const { lang } = visit;
+  const grant = notified(decisions).find((one) => presentText(one).outcome === 'labelled');
+  if (!grant) return null;
+  const { at, capacity } = grant.act;
+  const end = lastLabelDay(candidature, civilDay(visit.ctx.now()));
+  return (
+    <p>
+      <a href={visit.href(extractPath(candidature, grant.number))}>
+        {teamDecisionWords.decisionOf[lang](formatDay(at, lang))}
+      </a>
+      , {authorName(capacity, lang)}. {end && noticeWords.until[lang](formatPartialDate(end, lang))}
+    </p>
+  );
 }
 
 interface PublicDecisionsProps {
@@ -213,9 +238,7 @@ export function PublicDecisions({ visit, candidature, decisions, ours }: PublicD
   if (!last) return null;
   const extractLink = ({ number }: Decision): VNode => (
     <p>
-      <a href={visit.href(`/candidatures/${candidature.slug}/decisions/${number}/extrait.pdf`)}>
-        {decisionWords.extractPdf[visit.lang]}
-      </a>
+      <a href={visit.href(extractPath(candidature, number))}>{decisionWords.extractPdf[visit.lang]}</a>
     </p>
   );
   return (
@@ -228,7 +251,7 @@ export function PublicDecisions({ visit, candidature, decisions, ours }: PublicD
       {earlier.map((one) => (
         <details key={one.id}>
           <summary>{w.earlierReasons(one.act.number)}</summary>
-          <p>{w.takenOn(formatDay(one.act.at, visit.lang), one.act.capacity[visit.lang])}</p>
+          <p>{w.takenOn(formatDay(one.act.at, visit.lang), authorName(one.act.capacity, visit.lang))}</p>
           {extractLink(one)}
           <DecisionSaid visit={visit} call={candidature.call.content} text={presentText(one)} />
         </details>

@@ -51,7 +51,7 @@ story(
     assert.match(signed.text, /Label accordé\. .*Le label est valable jusqu’au 23 novembre 2027/);
 
     const seen = (await world.visitor().get(publicPage)).text;
-    assert.match(seen, /Label accordé\. Prise le 23 novembre 2026\. Auteur : autorité qui décide, /);
+    assert.match(seen, /Label accordé\. Prise le 23 novembre 2026\. Auteur : Ministère/);
     assert.match(seen, /Un écosystème dense/);
     assert.doesNotMatch(seen, /Décideur 1/, 'the public reads a capacity, not a name');
     const [step] = await sqlOn(

@@ -10,7 +10,7 @@ import type { Notice } from './audit.queries.ts';
 import { type DecisionText, followsAdvice, periodOf } from './decision.rules.ts';
 import { labelCredentialPath } from './grants.rules.ts';
 import { type ActLabels, appealLines } from './mail.messages.ts';
-import { reasonHeading } from './names.messages.ts';
+import { authorName, reasonHeading } from './names.messages.ts';
 import type { ReplyNotice } from './queries.ts';
 import type { CallAtSubmission, DecisionRecord } from './record.queries.ts';
 import { noticeWords } from './team.messages.ts';
@@ -222,7 +222,7 @@ export function extractDocument(lang: Lang, facts: ExtractFacts, checksum: strin
     at,
     meta: [
       { label: w.date, value: formatDay(at, lang) },
-      { label: w.author, value: facts.capacity[lang] },
+      { label: w.author, value: authorName(facts.capacity, lang) },
       { label: w.carrier, value: candidature.carrier },
     ],
     blocks: [

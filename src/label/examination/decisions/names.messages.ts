@@ -1,5 +1,6 @@
 // What a decision and its reasons are called, on pages, in mails and in the act.
-import type { Lang } from '#kit/base/i18n.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import { roleNames } from '#kit/context/viewer.ts';
 import type { DecisionOutcome } from '../../model/advice.rules.ts';
 import type { CallContent } from '../../model/call-content.rules.ts';
 import type { NamedLabel } from '../../model/label-request.rules.ts';
@@ -28,4 +29,9 @@ export function decisionName(
 export function reasonHeading({ criteria }: Pick<CallContent, 'criteria'>, key: string, lang: Lang): string {
   if (key === overallKey) return reasonWords.overall[lang];
   return `${key}, ${criteria.find((one) => one.key === key)?.name[lang] ?? ''}`;
+}
+
+/** An act's stored capacity starts with the name of the role when its signatory gave no job title. The organisation then says more alone. */
+export function authorName(capacity: Said, lang: Lang): string {
+  return capacity[lang].replace(`${roleNames.deciding_authority[lang]}, `, '');
 }

@@ -47,7 +47,10 @@ story(
     if (!canReadPdf()) return;
     const signed = pdfText(await lead.download(`${publicPage}/decisions/1/acte.pdf`));
     assert.match(signed, /Décideur 1/);
-    assert.doesNotMatch(pdfText(published) + published.toString('latin1'), /cideur 1|avis du comité/);
+    assert.doesNotMatch(
+      pdfText(published) + published.toString('latin1'),
+      /cideur 1|avis du comité|autorité qui décide,/,
+    );
     for (const text of [signed, pdfText(published)])
       assert.match(text, /Les emplois manquent.*Article 1er\. Le label est refusé/s);
   },

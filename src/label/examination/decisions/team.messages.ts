@@ -20,6 +20,10 @@ export const teamDecisionWords = {
     fr: (number: number) => `Décision n° ${number}`,
     en: (number: number) => `Decision no. ${number}`,
   },
+  decisionOf: {
+    fr: (day: string) => `Décision du ${day} (extrait, PDF)`,
+    en: (day: string) => `Decision of ${day} (extract, PDF)`,
+  },
   takenOn: {
     fr: (day: string, capacity: string) => `Prise le ${day}. Auteur : ${capacity}.`,
     en: (day: string, capacity: string) => `Taken on ${day}. Signed by: ${capacity}.`,
