@@ -68,9 +68,10 @@ export const resultWords = {
     en: (count: number) => counted(count, 'en', 'award'),
   },
   withoutOutcome: {
-    fr: (count: number) => `${count} sans constat`,
-    en: (count: number) => `${count} with no outcome yet`,
+    fr: (count: number) => `résultat non connu pour ${count}`,
+    en: (count: number) => `outcome not known for ${count}`,
   },
+  knownFor: { fr: 'chiffre connu pour', en: 'figure known for' },
   spendingUnknown: { fr: 'Dépenses réelles non connues.', en: 'Actual spending is not known.' },
   notMeasured: { fr: 'non mesuré depuis le label', en: 'not measured since the label' },
   noAmount: { fr: 'Aucun montant publié', en: 'No amount published' },

@@ -79,7 +79,7 @@ export function coverageText(figure: Figure, lang: Lang): string {
     .join(', ');
 }
 
-/** « 12 entreprises sur 30 ». Blank when it covers all that it could. */
+/** « chiffre connu pour 12 entreprises sur 30 ». Blank when it covers all that it could. */
 function coveredText({ key, known, of }: Figure, lang: Lang): string {
   if (key === 'commitmentsKept') return of && of !== known ? w.withoutOutcome[lang](of - (known ?? 0)) : '';
   if (!known || known === of) return '';
@@ -87,7 +87,7 @@ function coveredText({ key, known, of }: Figure, lang: Lang): string {
   const count = key.startsWith('mission')
     ? counted(known, lang, 'mission')
     : (isOfCompanies ? w.companiesCovered : w.awardsCovered)[lang](known);
-  return of ? `${count} ${w.outOf[lang]} ${formatNumber(of, lang)}` : count;
+  return of ? `${w.knownFor[lang]} ${count} ${w.outOf[lang]} ${formatNumber(of, lang)}` : count;
 }
 
 /** The parts of the change in jobs, then their sum, each with its number of companies. */

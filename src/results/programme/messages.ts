@@ -19,6 +19,12 @@ export const programmeWords = {
   onCourse: { fr: 'Actions qui avancent comme prévu', en: 'Actions on course' },
   kept: { fr: 'Engagements tenus', en: 'Commitments kept' },
   paid: { fr: 'Aides versées', en: 'Awards paid' },
+  onMap: {
+    fr: (count: number, held: number) =>
+      `${counted(count, 'fr', 'territoire')} sur la carte, dont ${held} avec un label en cours`,
+    en: (count: number, held: number) =>
+      `${counted(count, 'en', 'territory', 'territories')} on the map, ${held} with a label in force`,
+  },
   allFictitious: { fr: 'Ces territoires sont fictifs.', en: 'These territories are fictitious.' },
   paidFictitious: { fr: 'Aides versées (fictives)', en: 'Awards paid (fictitious)' },
 

@@ -20,7 +20,8 @@ story('the announced amounts stand apart from the rehearsal, and each number ope
   page
     .find('region', defaultAxes.acceleration.name)
     .shows('200 M€', resultWords.spendingUnknown, resultWords.rehearsal);
-  page.find('region', defaultAxes.attractiveness.name).shows('15 M€');
+  page.find('region', defaultAxes.attractiveness.name).shows('15 M€', 'chiffre connu pour 1 aide sur 3');
+  page.shows('résultat non connu pour 5', 'territoires sur la carte, dont');
   page
     .find('region', programmeWords.governance)
     .shows('Mission French Tech', 'Caisse des Dépôts', 'Bpifrance Investissement');

@@ -8,7 +8,7 @@ import { paged } from '#kit/ui/paged.tsx';
 import { FranceMap } from '#network/parts.tsx';
 import { outlinesCredit } from '#register/public.ts';
 import { RecordLink, ShareBar, SplitFigures } from '../core/cards.component.tsx';
-import type { LabelStatus } from '../core/label.rules.ts';
+import { isInForce, type LabelStatus, labelStatus } from '../core/label.rules.ts';
 import { resultWords } from '../core/messages.ts';
 import { labelText, valueText } from '../core/wording.component.ts';
 import { type ComparedFigure, compareTerritories } from './comparison.rules.ts';
@@ -173,7 +173,9 @@ export function Territories({ visit, results }: Props): VNode {
 }
 
 export function TerritoryMap({ visit: { lang }, results: { network } }: Props): VNode | null {
-  if (!network.territories.some((one) => one.departments.length > 0)) return null;
+  const placed = network.territories.filter((one) => one.departments.length > 0);
+  if (placed.length === 0) return null;
+  const held = placed.filter(({ label }) => label && isInForce(labelStatus(label)));
   const isSaidOnce = areAllFictitious(network.territories.map(({ name }) => name[lang]));
   const territories = network.territories.map((one) =>
     isSaidOnce ? { ...one, name: { ...one.name, [lang]: withoutFictitiousMark(one.name[lang]) } } : one,
@@ -181,6 +183,9 @@ export function TerritoryMap({ visit: { lang }, results: { network } }: Props): 
   return (
     <div class="result-map panel">
       <FranceMap lang={lang} network={{ ...network, territories }} />
+      <p>
+        <a href="#territoires">{programmeWords.onMap[lang](placed.length, held.length)}</a>
+      </p>
       {isSaidOnce && <p>{programmeWords.allFictitious[lang]}</p>}
       <small lang="fr">{outlinesCredit}</small>
     </div>

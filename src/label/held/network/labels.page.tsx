@@ -7,7 +7,7 @@ import { page } from '#kit/ui/page.tsx';
 import { labelStarts } from '../audits/starts.queries.ts';
 import { DayChoice, dayAsked } from './day-choice.component.tsx';
 import { LabelTable, RenewalTable } from './label-table.component.tsx';
-import { type LabelRow, labelsOn, mayHoldLabel } from './labels.queries.ts';
+import { hasEnded, type LabelRow, labelsOn, mayHoldLabel } from './labels.queries.ts';
 import { labelsWords } from './messages.ts';
 import { succeededLabels, territoryCount } from './succession.rules.ts';
 
@@ -27,6 +27,7 @@ export const showLabels: Screen = async (visit) => {
       starts,
       day,
     );
+  const given = rows.filter((one) => one.standing.kind !== 'without' || one.ended).length;
   return page(visit, {
     title: w.title,
     description: w.lead,
@@ -36,6 +37,7 @@ export const showLabels: Screen = async (visit) => {
       <>
         <DayChoice visit={visit} path="/labels" asked={asked} />
         <h2 id="labels-on">{w.on(formatPartialDate(day, lang))}</h2>
+        {rows.some(hasEnded) && <p>{w.given(given)}</p>}
         <p>{w.count(count('held', 'suspended'), count('perhaps', 'undated'))}</p>
         {rows.some(mayHoldLabel) ? (
           <LabelTable

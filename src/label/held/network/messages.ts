@@ -19,6 +19,12 @@ export const labelsWords = {
     en: (held: number, perhaps: number) =>
       `${counted(held, 'en', 'labelled territory', 'labelled territories')}${perhaps > 0 ? `, ${perhaps} unconfirmed (exact date unknown)` : ''}`,
   },
+  given: {
+    fr: (count: number) =>
+      `Cette page liste ${counted(count, 'fr', 'label décerné', 'labels décernés')} depuis le début du programme. Ce jour-là :`,
+    en: (count: number) =>
+      `This page lists ${counted(count, 'en', 'label')} granted since the programme began. On that date:`,
+  },
   none: { fr: 'Aucun label ce jour-là.', en: 'No labels on that date.' },
   territory: { fr: 'Candidature', en: 'Application' },
   standing: { fr: 'Situation', en: 'Status' },
