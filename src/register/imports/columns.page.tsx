@@ -429,7 +429,7 @@ async function draw(
     ...(isNational && (await nationalParts(visit, one, view))),
     title: isNational ? nationalWords.page[lang] : undefined,
     firstFields: sourceFields,
-    kicker: `${i.number(one.number)}, ${one.source.title}`,
+    kicker: one.source.title,
     crumbs: importCrumbs(visit, { path: `${importsPath}/${one.id}`, label: i.number(one.number) }),
     review: view,
     seen: one.seen,

@@ -77,6 +77,10 @@ test('the check names the year that is short, the funders without a letter and t
         .join(' '),
     );
   assert.deepEqual(said(samplePlan), ['gap 2029 exact 12000000', 'noLetter L’État']);
+  const asked = { ...samplePlan.funding[0], state: 'asked' };
+  assert.ok(
+    said({ ...samplePlan, funding: [asked, { ...asked, id: 'other' }] }).includes('noVote La Métropole'),
+  );
   assert.deepEqual(said({ ...samplePlan, actions: [...samplePlan.actions, sampleAction('Salon')] }), [
     'gap 2029 atLeast 12000000',
     'noAmount Salon',

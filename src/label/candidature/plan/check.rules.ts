@@ -62,8 +62,8 @@ export function planRemarks(plan: Plan, kept: readonly Finding[] = []): PlanRema
       'noYear',
       priced.filter(({ amount }) => (centsWithoutYear(amount) ?? 0) > 0),
     ),
-    ...about('noLetter', [...new Map(lines.filter(lacksLetter).map((line) => [line.name, line])).values()]),
-    ...about('noVote', lines.filter(awaitsVote)),
+    ...about('noLetter', oneByName(lines.filter(lacksLetter))),
+    ...about('noVote', oneByName(lines.filter(awaitsVote))),
     ...about(
       'noLead',
       counted.filter(({ lead }) => lead === null),
@@ -81,4 +81,9 @@ export function planRemarks(plan: Plan, kept: readonly Finding[] = []): PlanRema
       .map((weakness) => ({ kind: 'noAnswer', weakness }) as const),
     ...(plan.ambition === '' ? [{ kind: 'noAmbition' } as const] : []),
   ];
+}
+
+/** A funder may have several lines. */
+function oneByName(lines: readonly Named[]): Named[] {
+  return [...new Map(lines.map((line) => [line.name, line])).values()];
 }
