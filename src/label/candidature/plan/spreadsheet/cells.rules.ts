@@ -38,7 +38,7 @@ const titleMax = 80;
 /** From this amount, bare numbers are taken for euros. */
 const plainEuros = 20_000;
 
-function saysUnknown(text: string): boolean {
+export function saysUnknown(text: string): boolean {
   return (
     saysNothing(text) ||
     /^a (definir|chiffrer|determiner)$|^to be (specified|confirmed)$/.test(plainWords(text))

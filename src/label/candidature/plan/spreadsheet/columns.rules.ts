@@ -8,6 +8,7 @@ import {
   headingRole,
   isCodeHeading,
   isObjectiveHeading,
+  isPayerHeading,
   looksLikeNumber,
   type Side,
   sideOf,
@@ -76,8 +77,10 @@ function guessRole(
   const has = (role: string): boolean => earlier.some((column) => column.role === role);
   const known = headingRole(heading);
   const later = contents.filter((other) => other.index > index);
-  if (known === 'funder') return later[0] && headingRole(later[0].heading) === 'total' ? known : 'ignored';
-  if (earlier.at(-1)?.role === 'funder') return 'funderAmount';
+  const last = earlier.at(-1);
+  if (known === 'funder') return known;
+  if (last?.role === 'funder' && isAmountRole(known ?? '') && sideOf(heading) !== 'cost')
+    return known === 'total' && headingRole(last.heading) === 'funder' ? 'funderAmount' : undefined;
   const isLabel =
     known === 'title' ? !(isNumeric && sideOf(heading)) : !known && !isNumeric && cells.length > 0;
   if (isLabel) {
@@ -90,6 +93,8 @@ function guessRole(
     if (!has('title')) return known ?? (isList && !isNamedLater ? 'title' : 'ignored');
     if (startsList && (known || heading === '')) return 'title';
     if (isObjectiveHeading(heading)) return undefined;
+    if (isPayerHeading(heading) && cells.length > 0)
+      return sideOfHeading(earlier[0]?.heading ?? '') === 'cost' ? 'funder' : undefined;
     return known && cells.length > 0 && sideOfHeading(heading) ? undefined : 'ignored';
   }
   if (known === 'target' && !has('title') && !later.some((other) => headingRole(other.heading) === 'title'))
@@ -159,6 +164,10 @@ export function listsOf(table: Table, reader: Reader): List[] | null {
     if (!title) return [];
     const amounts = group.filter(({ role }) => isAmountRole(role));
     const sides = [...new Set(amounts.flatMap(({ heading }) => sideOf(heading) ?? []))];
+    for (const { index, heading } of sides.length > 1 ? amounts : []) {
+      const place = { sheet: table.sheet, line: table.header.line, column: index };
+      if (!sideOf(heading)) reader.leftOut.push({ place, text: heading, reason: 'column' });
+    }
     if (sides.length > 1)
       return sides.map((side) => ({
         columns: group.filter((column) => !amounts.includes(column) || sideOf(column.heading) === side),

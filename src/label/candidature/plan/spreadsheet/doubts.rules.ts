@@ -12,6 +12,7 @@ export type DoubtKind =
   | 'number'
   | 'word'
   | 'blank'
+  | 'soleFunder'
   | 'bare'
   | 'wordy'
   | 'side'
@@ -55,7 +56,17 @@ export interface Place {
 export interface LeftOut {
   readonly place: Place;
   readonly text: string;
-  readonly reason: 'total' | 'balance' | 'detail' | 'title' | 'table' | 'column' | 'hidden' | 'inKind';
+  readonly reason:
+    | 'total'
+    | 'balance'
+    | 'detail'
+    | 'title'
+    | 'table'
+    | 'column'
+    | 'cell'
+    | 'share'
+    | 'hidden'
+    | 'inKind';
 }
 
 export interface Reader {

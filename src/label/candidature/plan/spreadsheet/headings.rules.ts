@@ -99,6 +99,12 @@ export function isObjectiveHeading(heading: string): boolean {
   return /^(objectifs?|objectives?|goals?)$/.test(bareWords(heading));
 }
 
+export function isPayerHeading(heading: string): boolean {
+  return /^(qui (paie|paye|finance)|(co ?)?financeurs?|(finance|paye)e? par|payeurs?|funders?|funded by|who pays)$/.test(
+    bareWords(heading),
+  );
+}
+
 /** Its numbers are not money. */
 export function isCodeHeading(heading: string): boolean {
   return (

@@ -22,6 +22,7 @@ import {
   totalName,
   yearsIn,
 } from './headings.rules.ts';
+import { payersIn } from './payers.rules.ts';
 import type { Table } from './tables.rules.ts';
 import { findTotals, type SummedRow } from './totals.rules.ts';
 
@@ -244,18 +245,53 @@ function lineOf(row: Row, side: Side, reading: ListReading): FileLine {
   };
 }
 
-/** The funders that an action's row names: « Financeur 1 » and its amount, or a column headed by the funder. */
-function fundersOf(row: Row, reading: ListReading): FileLine[] {
+function funderLine(row: Row, title: string, totalCents: number | null): FileLine {
+  const amount = { totalCents, byYear: {} };
+  const cells = { action: { heading: '', text: row.label } };
+  return { side: 'income', title, place: row.place, amount, years: null, cells, dates: {}, numbers: {} };
+}
+
+/** The funders in a cell that has no column of amounts beside it. A percentage is of the total, so it gives no years. */
+function payerLines(
+  row: Row,
+  line: FileLine,
+  column: number,
+  { list, ask, leftOut }: ListReading,
+): FileLine[] {
+  const { text, place } = cellOf(row, column);
+  const payers = payersIn(text);
+  const cost = line.amount?.totalCents ?? null;
+  const percents = payers.flatMap(({ percent }) => percent ?? []);
+  const isDivided = cost !== null && Math.round(100 * sum(percents)) <= 10_000;
+  if (percents.length > 0 && !isDivided) leftOut.push({ place, text, reason: 'share' });
+  const isSole =
+    payers.length === 1 &&
+    !list.columns.some(
+      ({ role, index }) => role.startsWith('funder') && index !== column && row.source.cells[index],
+    );
+  return payers.map(({ name, cents, percent }) => {
+    if (percent !== undefined)
+      return funderLine(row, name, isDivided ? Math.round((cost * percent) / 100) : null);
+    const funder = funderLine(row, name, cents ?? null);
+    if (cents !== undefined || !isSole || cost === null || /[%€]|\d{3}/.test(name.replace(/\b20\d\d\b/, '')))
+      return funder;
+    const answer = ask({ kind: 'soleFunder', options: ['wholeCost', 'notKnown'] }, name);
+    return answer === 'wholeCost' ? { ...funder, amount: line.amount, years: line.years } : funder;
+  });
+}
+
+/** The funders that an action's row names: in a cell, as « Financeur 1 » and its amount, or by a column's heading. */
+function fundersOf(row: Row, line: FileLine, reading: ListReading): FileLine[] {
   const { columns } = reading.list;
   return columns.flatMap(({ role, index, heading }, rank): FileLine[] => {
+    if (role === 'funder' && columns[rank + 1]?.role !== 'funderAmount')
+      return payerLines(row, line, index, reading);
     if (role !== 'funderAmount') return [];
     const named = columns[rank - 1]?.role === 'funder' ? columns[rank - 1] : undefined;
     const title = tidyValue(named ? (row.source.cells[named.index] ?? '') : heading);
     const cents = amountIn(row, index, reading);
     if ((cents === 'blank' || cents === 0) && !(named && title)) return [];
-    const amount = { totalCents: typeof cents === 'number' ? cents : null, byYear: {} };
-    const cells = { action: { heading: '', text: row.label } };
-    return [{ side: 'income', title, place: row.place, amount, years: null, cells, dates: {}, numbers: {} }];
+    return [funderLine(row, title, typeof cents === 'number' ? cents : null)];
   });
 }
 
@@ -302,7 +338,10 @@ export function linesOf(reading: ListReading): FileLine[] {
     // The use of a contribution in kind repeats it among the costs.
     if (side === 'cost' && row.isInKind && row.cells['kind'])
       leftOut.push({ place: row.place, text: row.label, reason: 'inKind' });
-    else if (side) return [lineOf(row, side, reading), ...fundersOf(row, reading)];
+    else if (side) {
+      const line = lineOf(row, side, reading);
+      return [line, ...fundersOf(row, line, reading)];
+    }
     return [];
   });
 }

@@ -49,6 +49,14 @@ export const leftOutWords = {
   title: { fr: 'Un titre ou une note', en: 'A heading or a note' },
   table: { fr: 'Pas un tableau du plan', en: 'Not a table of the plan' },
   column: { fr: 'Une colonne sans place dans le plan', en: 'A column that has no place in the plan' },
+  cell: {
+    fr: 'Une case sans place sur cette ligne du plan',
+    en: 'A cell that has no place on this line of the plan',
+  },
+  share: {
+    fr: 'Des pourcentages d’un coût inconnu, ou qui dépassent 100 %. Les financeurs sont importés sans montant',
+    en: 'Percentages of an unknown cost, or that exceed 100%. The funders are imported without an amount',
+  },
   hidden: { fr: 'Une feuille masquée', en: 'A hidden sheet' },
   inKind: { fr: 'L’emploi d’un apport en nature', en: 'The use of a contribution in kind' },
 } as const;

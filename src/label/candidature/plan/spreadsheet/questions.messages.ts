@@ -48,6 +48,10 @@ export const doubtWords: Readonly<Record<DoubtKind, Said<Sentence>>> = {
     fr: () => 'Que veut dire une année sans montant ?',
     en: () => 'What does a year without an amount mean?',
   },
+  soleFunder: {
+    fr: () => 'Quand une action nomme un seul financeur, sans montant, que paie-t-il ?',
+    en: () => 'When an action names one funder, without an amount, what does it pay?',
+  },
   bare: {
     fr: () => 'Que sont les lignes qui n’ont qu’un intitulé ?',
     en: () => 'What are the rows that have only a title?',
@@ -158,6 +162,7 @@ export const answerWords: Readonly<Record<string, Said>> = {
   'day-first': { fr: 'Le jour, puis le mois', en: 'Day, then month' },
   'month-first': { fr: 'Le mois, puis le jour', en: 'Month, then day' },
   nothing: { fr: 'Il n’y a rien cette année-là', en: 'There is nothing that year' },
+  wholeCost: { fr: 'Tout le coût de l’action', en: 'The whole cost of the action' },
   notKnown: { fr: 'Le montant n’est pas encore connu', en: 'The amount is not known yet' },
   areLines: { fr: 'Des lignes dont le montant n’est pas connu', en: 'Lines whose amount is not known' },
   areTitles: {

@@ -2,9 +2,9 @@
 import { tidyValue } from '#kit/base/text.ts';
 import type { PlanHead } from '../draft.rules.ts';
 import { amountReader } from './cells.rules.ts';
-import { isAmountRole, listsOf } from './columns.rules.ts';
+import { isAmountRole, type List, listsOf } from './columns.rules.ts';
 import { type Asker, FileRefusal, type LeftOut, type Reader } from './doubts.rules.ts';
-import { headingRole, type Side, sideOf, sideOfHeading } from './headings.rules.ts';
+import { headingRole, type Side, sideOf, sideOfHeading, yearsIn } from './headings.rules.ts';
 import { type FileLine, linesOf } from './lines.rules.ts';
 import { type FileSheet, type Table, tablesOf } from './tables.rules.ts';
 
@@ -47,6 +47,43 @@ function namesSide({ sheet, titles, header, rows }: Table): boolean {
   const texts = [sheet, ...[...titles, ...rows].flatMap(({ cells }) => cells)];
   const isActions = header.cells.some((cell) => /^(lead|start)$/.test(headingRole(cell) ?? ''));
   return isActions || header.cells.some(sideOfHeading) || texts.some(sideOf);
+}
+
+/** Some cells mean something only beside another. */
+function isRead({ side, cells, amount }: FileLine, role: string): boolean {
+  if (!rolesRead[side].test(role)) return false;
+  if (role === 'year')
+    return yearsIn(cells[role]?.text ?? '').some((year) => amount?.byYear[year] !== undefined);
+  if (role === 'side') return sideOf(cells[role]?.text ?? '') !== undefined;
+  if (role === 'statedDay') return Boolean(cells['state']?.text);
+  if (role === 'description') return side === 'cost' || !cells['wording'];
+  return side !== 'cost' || !/^(startValue|value)$/.test(role) || Boolean(cells['target']?.text);
+}
+
+/** The filled cells that no line takes, or their column if that is all of them. Of two columns for one field, the last is read. */
+function unreadCells(
+  { sheet, header, rows }: Table,
+  { columns }: List,
+  lines: readonly FileLine[],
+): LeftOut[] {
+  const own = lines.filter((line) => line.cells['title']);
+  return columns.flatMap(({ index, heading, role }, rank): LeftOut[] => {
+    const mayRepeat = isAmountRole(role) || role === 'funder' || role === 'funderAmount';
+    const isReplaced = !mayRepeat && columns.slice(rank + 1).some((other) => other.role === role);
+    const filled = own.filter((line) => line.cells[role]?.text);
+    const unread = filled.filter((line) => !isRead(line, role));
+    if (
+      isReplaced
+        ? rows.some(({ cells }) => cells[index])
+        : unread.length > 0 && unread.length === filled.length
+    )
+      return [{ place: { sheet, line: header.line, column: index }, text: heading, reason: 'column' }];
+    return unread.map(({ place, cells }) => ({
+      place: { ...place, column: index },
+      text: cells[role]?.text ?? '',
+      reason: 'cell',
+    }));
+  });
 }
 
 /** `first` is the sheet's first table. With `isAmongMany`, the table may be one to leave out. */
@@ -100,11 +137,7 @@ function readTable(table: Table, first: Table, isAmongMany: boolean, reader: Rea
       readAmount,
       isMixed: answer === 'mixed',
     });
-    const isLost = (role: string): boolean =>
-      lines.some((line) => line.cells[role]?.text) &&
-      !lines.some((line) => line.cells[role] && rolesRead[line.side].test(role));
-    for (const { index, heading } of list.columns.filter(({ role }) => isLost(role)))
-      leftOut.push({ place: { ...place, column: index }, text: heading, reason: 'column' });
+    leftOut.push(...unreadCells(table, list, lines));
     return lines;
   });
 }

@@ -176,6 +176,32 @@ const cases: Record<string, Case> = {
     file: 'Action;Début;Fin\nSalon;3/15/2027;4/1/2028',
     costs: ['Salon ?'],
   },
+  'a column that says who pays': {
+    file: 'Action;Coût 2027;Coût 2028;Total;Qui paie\nSalon;10 €;20 €;30 €;Métropole\nMaison;300 €;200 €;500 €;Métropole 60 %, Région Sud 40 %',
+    answers: { soleFunder: 'wholeCost' },
+    costs: ['Salon 30 (2027: 10, 2028: 20)', 'Maison 500 (2027: 300, 2028: 200)'],
+    income: ['Métropole 30 (2027: 10, 2028: 20)', 'Métropole 300', 'Région Sud 200'],
+  },
+  'payers with clear figures, unclear ones and none': {
+    file: 'Action;Financé par;Coût (€)\nSalon;France 2030 (1 500 €) et Ville : 2,5 k€;9000\nLoyer;État, CCI;5\nSite;Région 10 à 20 k€;7\nÉtude;Banque;8\nFête;à préciser;1\nPrix;12,5 % Ville;80',
+    answers: { soleFunder: 'notKnown' },
+    costs: ['Salon 9000', 'Loyer 5', 'Site 7', 'Étude 8', 'Fête 1', 'Prix 80'],
+    income: [
+      'France 2030 1500',
+      'Ville 2500',
+      'État ?',
+      'CCI ?',
+      'Région 10 à 20 k€ ?',
+      'Banque ?',
+      'Ville 10',
+    ],
+  },
+  'a funder before an amount that may be its own or the cost': {
+    file: 'Action;Financeur;Montant €\nSalon;Région;9',
+    answers: { column: 'funderAmount' },
+    costs: ['Salon ?'],
+    income: ['Région 9'],
+  },
   'a column for each funder': {
     file: 'Action;Coût (€);Région;Ville\nSalon;30;20;10\nLoyer;5;;5\nTotal;35;20;15',
     answers: { column: ['funderAmount', 'funderAmount'] },
@@ -242,6 +268,26 @@ test('an action keeps its other columns, and a column that has no place is repor
     targets: [{ actionId: plan.actions[0].id, startValue: 4, value: 12, wording: 'exposants' }],
   });
   assert.deepEqual(leftOut.map(({ text }) => text).sort(), ['Axe 1 : Créer', 'Partenaires', 'Statut']);
+});
+
+test('a filled cell that the plan does not take is reported', async () => {
+  const reported = async (file: string, answers = {}): Promise<string[]> =>
+    (await importedPlan(file, answers)).leftOut.map(({ reason, text }) => `${reason}: ${text}`);
+  assert.deepEqual(
+    await reported('Action;Coût €;Qui paie\nSalon;?;Ville 60 %\nSite;9;Ville 60 % + État 50 %'),
+    ['share: Ville 60 %', 'share: Ville 60 % + État 50 %'],
+  );
+  assert.deepEqual(await reported('Action;Cible;Valeur visée\nSalon;exposants;40\nSite;;12'), ['cell: 12']);
+  assert.deepEqual(await reported('Libellé;Type;Pilote;€\nSalon;Dépense;CCI;9\nRégion;Recette;Léa;7'), [
+    'cell: Léa',
+  ]);
+  assert.deepEqual(
+    await reported('Action;Description;Objectif\nSalon;Deux jours;Vendre', { column: 'description' }),
+    ['column: Description'],
+  );
+  assert.deepEqual(await reported('Libellé;Dépenses €;Recettes €;Budget 2027\nSalon;9;;4\nRégion;;7;3'), [
+    'column: Budget 2027',
+  ]);
 });
 
 test('dates that contradict each other or the costs are asked about', async () => {
