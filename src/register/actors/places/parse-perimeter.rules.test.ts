@@ -26,12 +26,22 @@ test('a perimeter is read from the names people use, overseas included', () => {
   assert.deepEqual(codes(' \n'), []);
 });
 
+test('an EPCI is read without the word for its kind, unless a commune has that name', () => {
+  assert.deepEqual(codes('Nice Côte d’Azur, Lannion Trégor, Aix-Marseille-Provence, Rennes'), [
+    '200030195',
+    '200065928',
+    '200054807',
+    '35238',
+  ]);
+  assert.deepEqual(codes('Mans'), ['PLACE_NEAR']);
+});
+
 test('a district of Paris, Lyon or Marseille stands for its commune', () => {
   assert.deepEqual(codes('75112, 75056, Lyon (69383), 13202'), ['75056', '69123', '13055']);
 });
 
 test('unknown, partial and ambiguous names are refused, with the possible places', () => {
-  assert.deepEqual(codes('Zzyzx, Lannion Trégor, Saint-Denis, Brest (35)'), [
+  assert.deepEqual(codes('Zzyzx, Lannion Trég, Saint-Denis, Brest (35)'), [
     'PLACE_UNKNOWN',
     'PLACE_NEAR',
     'PLACE_AMBIGUOUS',

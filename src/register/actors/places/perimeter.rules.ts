@@ -41,10 +41,10 @@ function placesMeant(entry: string): readonly NamedTerritory[] {
   const coded = findTerritory(entry.replace(/\s/g, ''));
   if (coded !== null) return [coded];
   const [, name = entry, code] = /^(.*)\(\s*(\d+|2[AB]\d*)\s*\)$/i.exec(entry) ?? [];
-  const { official, short } = nameIndex();
+  const { official, short, bare } = nameIndex();
   const key = nameKey(name);
   const exact = official.get(key) ?? [];
-  const loose = short.get(withoutLegalForm(key)) ?? [];
+  const loose = short.get(withoutLegalForm(key)) ?? bare.get(withoutLegalForm(key)) ?? [];
   if (code === undefined) return exact.length > 0 ? exact : loose;
   const wanted = foldDistrict(code.toUpperCase());
   const isInDepartment = (place: NamedTerritory): boolean =>
@@ -92,7 +92,17 @@ function withoutLegalForm(key: string): string {
     .replace(/^(?:(?:de|du|des|d|le|la|les|l) )+/, '');
 }
 
-type NameIndex = Readonly<Record<'official' | 'short', ReadonlyMap<string, readonly NamedTerritory[]>>>;
+/** « Métropole Nice Côte d'Azur » and « Lannion-Trégor Communauté » without the word for their kind. */
+function bareKey({ name }: NamedTerritory): string {
+  const words = withoutLegalForm(nameKey(name)).split(' ');
+  return withoutLegalForm(
+    words.filter((word) => !/^((euro)?metropole|agglo(meration)?|communaute)$/.test(word)).join(' '),
+  );
+}
+
+type NameIndex = Readonly<
+  Record<'official' | 'short' | 'bare', ReadonlyMap<string, readonly NamedTerritory[]>>
+>;
 
 let index: NameIndex | null = null;
 
@@ -106,7 +116,14 @@ function nameIndex(): NameIndex {
     for (const key of new Set(names.map((name) => withoutLegalForm(nameKey(name)))))
       if (key !== '') short.set(key, [...(short.get(key) ?? []), place]);
   }
-  index = { official: Map.groupBy(places, (place) => nameKey(place.name)), short };
+  const official = Map.groupBy(places, (place) => nameKey(place.name));
+  const bare = Map.groupBy(
+    places.filter((one) => one.kind !== 'commune'),
+    bareKey,
+  );
+  // « Mans » may mean the commune of Le Mans.
+  for (const key of ['', ...official.keys()]) bare.delete(withoutLegalForm(key));
+  index = { official, short, bare };
   return index;
 }
 
@@ -121,8 +138,8 @@ export const perimeterRefusals: Readonly<Record<PerimeterRefusal, Said>> = {
     en: '“{text}” is not a group of towns, a town or a French département. Check the spelling or enter the INSEE code.',
   },
   PLACE_NEAR: {
-    fr: 'Aucun lieu ne porte exactement ce nom. Noms proches : {text}.',
-    en: 'No place has exactly this name. Similar names: {text}.',
+    fr: 'Aucun lieu ne porte exactement ce nom. Noms proches : {text}. Le code entre parenthèses suffit.',
+    en: 'No place has exactly this name. Similar names: {text}. The code in brackets is enough.',
   },
   PLACE_AMBIGUOUS: {
     fr: 'Plusieurs lieux portent ce nom. Recopiez le bon avec son code : {text}.',
