@@ -26,7 +26,8 @@ import { FrozenPlan } from '../filing/plan.component.tsx';
 import { readFiling } from '../filing/queries.ts';
 import { SummaryFact } from '../filing/territory-and-votes.component.tsx';
 import { planStage } from '../plan/labelled.queries.ts';
-import { talkPath } from '../slides/plan.rules.ts';
+import { readPlan } from '../plan/queries.ts';
+import { councilsOf, talkFiles } from '../slides/audiences.component.ts';
 import { draftingWords } from './messages.ts';
 
 function FindingsHint({ visit }: { readonly visit: Visit }): VNode | null {
@@ -61,6 +62,9 @@ export const showWholeDraft: Screen = async (visit) => {
   const folder = `/candidatures/${slug}`;
   const isDraft = (await planStage(ctx, candidature)) === 'draft';
   const isWriter = viewer.acting?.role === 'territory_writer';
+  const hasTalk = standing !== 'historical' && !isWriter;
+  const councils = hasTalk && (await councilsOf(ctx, candidature, await readPlan(ctx, candidature.id)));
+  const talks = councils ? talkFiles(slug, councils, 'PowerPoint', lang) : [];
   const missing = dossierWords.missingCount[lang](missingFrom(call.content, draft).length);
   return page(visit, {
     title: dossierNavWords.wholeDraft[lang],
@@ -76,11 +80,11 @@ export const showWholeDraft: Screen = async (visit) => {
         main: true,
       },
       standing !== 'historical' && <PdfButton visit={visit} folder={folder} />,
-      standing !== 'historical' && !isWriter && (
-        <a class="button" data-kind="secondary" href={visit.href(talkPath(slug, '.pptx'))} data-turbo="false">
-          {dossierNavWords.talk[lang]} (PowerPoint)
+      ...talks.map(({ path, label }) => (
+        <a key={path} class="button" data-kind="secondary" href={visit.href(path)} data-turbo="false">
+          {label}
         </a>
-      ),
+      )),
     ],
     side: standing !== 'historical' && <DownloadCard visit={visit} folder={folder} />,
     body: (

@@ -6,19 +6,16 @@ import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Plan } from '../../model/plan.rules.ts';
 import type { Candidature } from '../candidatures/queries.ts';
-import { type DossierFacts, readDossierFacts } from '../council-note/facts.queries.ts';
-import { councilNotes, dossierPledges } from '../council-note/queries.ts';
-import type { NoteContent } from '../council-note/rules.ts';
+import { readDossierFacts } from '../council-note/facts.queries.ts';
 import { managedCandidature } from '../dossier/pieces/forms.page.ts';
 import { arrangeSlide } from './actions.ts';
+import { type Audience, councilsOf } from './audiences.component.ts';
 import { readTalk, type Talk } from './deck.component.ts';
 import { slideRefusals } from './messages.ts';
 import { noCouncil, talkPath, ways } from './plan.rules.ts';
 import { readStoredTalk } from './queries.ts';
 import { sourceKey } from './talk.rules.ts';
 import { dataKey } from './territory.component.ts';
-
-type Audience = NoteContent & { readonly id: string };
 
 export interface TeamTalk extends Talk {
   readonly candidature: Candidature;
@@ -36,15 +33,6 @@ export function ownColour({ site: { identity } }: Visit, { organisationId }: Can
   return (identity.territoryId === organisationId && identity.colour) || null;
 }
 
-/** The councils that have a note or, until one has, the one that the plan asks for money. */
-async function councilsOf({ ctx }: Visit, { candidature, plan }: DossierFacts): Promise<Audience[]> {
-  const notes = await councilNotes(ctx, candidature.id);
-  const council = plan.funding.find((line) => line.funderKind === 'council')?.funder;
-  if (notes.length > 0 || council === undefined) return notes;
-  const pledges = (await dossierPledges(ctx, candidature.id)).filter(({ owner }) => owner === council);
-  return [{ id: 'plan', council, project: '', pledges }];
-}
-
 /** A file does not count the dossier's blocks that no slide shows, so its talk lacks them among the `others`. */
 export async function loadTalk(visit: Visit, use: 'page' | 'file' = 'page'): Promise<TeamTalk> {
   const { ctx, url } = visit;
@@ -52,7 +40,7 @@ export async function loadTalk(visit: Visit, use: 'page' | 'file' = 'page'): Pro
   if (candidature.standing === 'historical') throw new Stop('NOT_FOUND');
   const shown = use === 'file' ? (await readStoredTalk(ctx.db, candidature.id)).map(sourceKey) : null;
   const facts = await readDossierFacts(ctx, candidature, (id) => shown?.includes(dataKey(id)) ?? true);
-  const councils = await councilsOf(visit, facts);
+  const councils = await councilsOf(ctx, candidature, facts.plan);
   const council = url.searchParams.get('conseil') ?? councils[0]?.id ?? noCouncil;
   const note = council === noCouncil ? null : found(councils.find(({ id }) => id === council));
   const lang = url.searchParams.get('langue') === 'en' ? 'en' : 'fr';

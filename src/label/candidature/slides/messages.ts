@@ -20,6 +20,11 @@ export const slideWords = {
   time: { fr: (minutes: number) => `${minutes}\u00a0min`, en: (minutes: number) => `${minutes}\u00a0min` },
   notes: { fr: 'Texte et notes', en: 'Text and notes' },
   powerPoint: { fr: 'Télécharger pour PowerPoint', en: 'Download for PowerPoint' },
+  forJury: { fr: 'Présentation au comité de sélection', en: 'Talk to the selection committee' },
+  forCouncil: {
+    fr: (council: string) => `Présentation aux élus, ${council}`,
+    en: (council: string) => `Talk to the councillors, ${council}`,
+  },
   audience: { fr: 'Devant :', en: 'For:' },
   otherAudience: { fr: 'Un jury ou un autre public', en: 'Another audience' },
   language: { fr: 'Diapositives\u00a0:', en: 'Slides:' },

@@ -170,6 +170,12 @@ story('a block of the dossier names no unpledged funder on a council’s slides'
   await lead.post(talk, { slide: 'data-plan-budget', way: 'restore', once: crypto.randomUUID() });
   const budgets = async (council: string, row: string): Promise<number> =>
     pptxText(await lead.download(`${talk}.pptx?conseil=${council}`), /slides\//).split(row).length - 1;
+  const reading = await lead.get(`${dossier}/dossier/lecture`);
+  assert.equal(reading.link(`${w.forJury.fr} (PowerPoint)`), `${talk}.pptx?conseil=aucun`);
+  assert.equal(
+    reading.link(`${w.forCouncil.fr('Armor Agglomération')} (PowerPoint)`),
+    `${talk}.pptx?conseil=${noteId}`,
+  );
   assert.equal(await budgets('aucun', 'L’État (demandé)'), 2);
   assert.equal(await budgets(noteId, 'L’État'), 0);
   assert.equal(await budgets(noteId, 'Autres financeurs (demandé)'), 2);

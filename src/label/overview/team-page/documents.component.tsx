@@ -14,6 +14,7 @@ import { DossierCover } from '../../candidature/filing/cover.component.tsx';
 import { oldFigureWords } from '../../candidature/filing/old-figures.messages.ts';
 import { oldFigures } from '../../candidature/filing/old-figures.queries.ts';
 import { announcementPath } from '../../candidature/letters/paths.rules.ts';
+import { councilsOf, talkFiles } from '../../candidature/slides/audiences.component.ts';
 import { talkPath } from '../../candidature/slides/plan.rules.ts';
 import { dossierNavWords, dossierWords } from '../../core/dossier.messages.ts';
 import type { Plan } from '../../model/plan.rules.ts';
@@ -77,6 +78,7 @@ async function teamCards(
     { path: `${path}.pdf`, label: `${name} (PDF)` },
     { path: `${path}.docx`, label: `${name} (Word)` },
   ];
+  const councils = await councilsOf(ctx, candidature, plan);
   const isPublished = Boolean((await findAnnouncement(ctx, id))?.published);
   return [
     {
@@ -85,10 +87,7 @@ async function teamCards(
       path: talkPath(slug),
       status: w.aboutTalk,
       picture: plan.ambition || title[lang],
-      links: [
-        { path: talkPath(slug, '.pptx'), label: 'PowerPoint' },
-        { path: talkPath(slug, '.pdf'), label: 'PDF' },
-      ],
+      links: [...talkFiles(slug, councils, 'PowerPoint', lang), ...talkFiles(slug, councils, 'PDF', lang)],
     },
     {
       key: 'note',

@@ -120,7 +120,7 @@ story('a step opens on where it stands and on its next action', async (world) =>
   assert.match((await head('questions/projet'))?.text ?? '', /\d sur \d+/);
   const documents = await head('lecture');
   assert.match(documents?.text ?? '', /Il manque \d+/);
-  for (const end of ['.pdf', '.pptx']) assert.ok(documents?.querySelector(`a[href$="${end}"]`), end);
+  for (const end of ['.pdf', '.pptx']) assert.ok(documents?.querySelector(`a[href*="${end}"]`), end);
 });
 
 story('once filed, the team’s page and its home show the stages of the review', async (world) => {
