@@ -38,7 +38,12 @@ function Remark({ visit, slug, remark }: Props & { readonly remark: PlanRemark }
   if ('weakness' in remark)
     return (
       <li>
-        {w.noAnswer} {sentenceOf(remark.weakness, visit.lang)}. {link(`${planPath(slug)}#actions`, w.answer)}
+        {w.noAnswer} {sentenceOf(remark.weakness, visit.lang)}. {w.answer}{' '}
+        {[...remark.free, { id: planForms.action, name: w.newAction }].map(({ id, name }, rank) => [
+          rank > 0 && ', ',
+          link(`${planPath(slug, id)}?constat=${encodeURIComponent(remark.weakness.key)}`, name),
+        ])}
+        .
       </li>
     );
   if (!('records' in remark)) {

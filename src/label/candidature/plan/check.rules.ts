@@ -14,7 +14,8 @@ interface Named {
 
 export type PlanRemark =
   | { readonly kind: 'noAction' | 'noAmbition' }
-  | { readonly kind: 'noAnswer'; readonly weakness: Finding }
+  /** `free` are the actions that name no finding yet. */
+  | { readonly kind: 'noAnswer'; readonly weakness: Finding; readonly free: readonly Named[] }
   /** `year` is null for the whole plan, when no year can be balanced. */
   | { readonly kind: 'gap' | 'surplus'; readonly year: number | null; readonly amount: Value }
   | { readonly kind: RecordsRemark; readonly records: readonly Named[] };
@@ -47,6 +48,7 @@ export function planRemarks(plan: Plan, kept: readonly Finding[] = []): PlanRema
   const targeted = new Set(plan.targets.map(({ actionId }) => actionId));
   const actions = plan.actions.map((action) => ({ ...action, name: action.title, amount: action.cost }));
   const counted = actions.filter((action) => !action.isRunningCosts);
+  const free = counted.filter(({ finding }) => !finding).map(({ id, name }) => ({ id, name }));
   const lines = plan.funding.map((line) => ({ ...line, name: line.funder }));
   const cash = lines.filter((line) => line.kind === 'cash');
   const priced = [...actions, ...cash];
@@ -78,7 +80,7 @@ export function planRemarks(plan: Plan, kept: readonly Finding[] = []): PlanRema
     ),
     ...kept
       .filter((one) => isWeakness(one) && !plan.actions.some(({ finding }) => finding?.key === one.key))
-      .map((weakness) => ({ kind: 'noAnswer', weakness }) as const),
+      .map((weakness) => ({ kind: 'noAnswer', weakness, free }) as const),
     ...(plan.ambition === '' ? [{ kind: 'noAmbition' } as const] : []),
   ];
 }

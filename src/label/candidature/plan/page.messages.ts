@@ -81,7 +81,7 @@ export const columnWords = {
 } as const;
 
 export const funderKindNames: Readonly<Record<FunderKind, Said>> = {
-  council: { fr: 'Collectivité qui vote', en: 'Voting council' },
+  council: { fr: 'Collectivité sollicitée (vote des élus)', en: 'Council asked to vote' },
   public: { fr: 'Autre public', en: 'Other public' },
   private: { fr: 'Privé', en: 'Private' },
   own: { fr: 'Recettes propres', en: 'Own income' },
@@ -145,7 +145,8 @@ export const remarkWords = {
     fr: 'Point faible auquel aucune action ne répond\u00a0:',
     en: 'A weakness that no action answers:',
   },
-  answer: { fr: 'Ouvrir une action et y choisir ce constat', en: 'Open an action and choose this finding' },
+  answer: { fr: 'Y répondre par\u00a0:', en: 'Answer it with:' },
+  newAction: { fr: 'une nouvelle action', en: 'a new action' },
   noLead: { fr: 'Sans pilote :', en: 'No lead:' },
   noTarget: { fr: 'Sans cible :', en: 'No target:' },
   noFunderKind: { fr: 'Public ou privé, à préciser :', en: 'Not marked as public or private:' },
@@ -206,7 +207,7 @@ export const recordWords = {
   actionId: { fr: 'Action concernée', en: 'Related action' },
   wholePlan: { fr: 'Tout le plan', en: 'The whole plan' },
   kind: { fr: 'Nature', en: 'Kind' },
-  cash: { fr: 'En numéraire', en: 'In cash' },
+  cash: { fr: 'En argent', en: 'In cash' },
   in_kind: { fr: 'En nature', en: 'In kind' },
   purpose: { fr: 'Ce qui est apporté', en: 'What is provided' },
   statedState: { fr: 'État selon l’équipe', en: 'Status according to the team' },

@@ -209,11 +209,16 @@ const recordScreens = fieldScreens({
     const { lang } = visit;
     const { candidature, id, kind, removed, title, form } = loaded;
     const removal = removed && recordWords.isRemoved[lang];
+    const { basis, ...texts } = form.texts(lang);
+    // The check's link proposes a finding. An action that has one keeps it.
+    const proposed = basis ? null : visit.url.searchParams.get('constat');
+    const held = proposed ? texts : form.texts(lang);
+    const values = proposed ? { basis: proposed } : undefined;
     return {
       title: title[lang],
       crumbs: crumbsOf(visit, candidature),
       headers: { 'cache-control': 'private, no-store' },
-      texts: { [kind || id === planForms.head ? 'saved' : 'values']: form.texts(lang) },
+      texts: kind || id === planForms.head ? { saved: held, values } : { values: { ...held, ...values } },
       closed: loaded.stage === 'closed' ? dossierWords.closed[lang] : removal,
       button: planWords.save[lang],
       after: <Related visit={visit} located={loaded} />,

@@ -81,7 +81,7 @@ function requestOf(note: NoteContent | null, facts: DossierFacts, plan: Plan, la
   };
 }
 
-/** Two strengths, the published champions, then a weakness. The team can add the others. */
+/** Two strengths, the published champions, then a weakness. The other weaknesses wait for questions. */
 async function territoryProposals(
   directory: Ctx | null,
   kept: readonly Finding[],
@@ -90,8 +90,8 @@ async function territoryProposals(
 ): Promise<Proposal[]> {
   const answersTo = ({ key }: Finding): PlanAction[] =>
     plan.actions.filter(({ finding }) => finding?.isAnswered && finding.key === key);
-  const weaknesses = kept.filter((one) => answersTo(one).length > 0);
-  const others = kept.filter((one) => !weaknesses.includes(one));
+  const answered = kept.filter((one) => answersTo(one).length > 0);
+  const others = kept.filter((one) => !answered.includes(one));
   const strong = others.filter((one) => !isWeakness(one));
   const share = strong.find((one) => one.key === 'champions-funds');
   const champions = directory ? await championsProposal(directory, share, lang) : [];
@@ -109,8 +109,10 @@ async function territoryProposals(
       minutes: strengthMinutes[at] ?? 1,
       isOptional: at >= strengthMinutes.length && (one.key !== championsId || one.isOptional === true),
     })),
-    ...weaknesses.map((one, at) => ({ ...findingProposal(one, answersTo(one), lang), isOptional: at > 0 })),
-    ...others.filter(isWeakness).map((one) => ({ ...findingProposal(one, [], lang), isOptional: true })),
+    ...[...answered, ...others.filter(isWeakness)].map((one, at) => ({
+      ...findingProposal(one, answersTo(one), lang),
+      ...(at > 0 && { minutes: 0 }),
+    })),
   ];
 }
 

@@ -30,16 +30,16 @@ export const findingWords = {
   proposed: { fr: 'Proposés', en: 'Proposed' },
   weaknesses: { fr: 'Points faibles', en: 'Weaknesses' },
   weaknessesHint: {
-    fr: 'Un jury attend un diagnostic lucide. Retenez un point faible, puis répondez-y par une action du plan. Il va dans le dossier et sa présentation, et n’est pas sur votre site tant que vous ne le publiez pas.',
-    en: 'A committee expects a frank assessment. Keep a weakness, then answer it with an action of the plan. It goes in the dossier and its talk, and is not on your site unless you publish it.',
+    fr: 'Un jury attend un diagnostic lucide. Un point faible retenu a sa diapositive dans la présentation orale. Le dossier le cite dès qu’une action du plan y répond, et vous pouvez insérer son graphique dans une réponse. Il n’est pas sur votre site tant que vous ne le publiez pas.',
+    en: 'A committee expects a frank assessment. A weakness that you keep has a slide in the talk. The dossier cites it once an action of the plan answers it, and you can insert its chart in an answer. It is not on your site unless you publish it.',
   },
   noWeakness: {
     fr: 'Aucun point faible n’est établi : il faudrait un rang dans le dernier tiers pour un chiffre par habitant, ou un secteur bien plus rare ici qu’en France, avec assez de données. Vous pouvez en décrire un dans vos réponses.',
     en: 'No weakness is established: that takes a rank in the last third for a figure per inhabitant, or a sector that is much rarer here than in France, with enough data. You can describe one in your answers.',
   },
   unpublishedWeakness: {
-    fr: 'Point faible, non publié. Il sert au dossier et à sa présentation, y compris devant un conseil, qui siège en public.',
-    en: 'A weakness, not published. It serves the dossier and its talk, including before a council, which meets in public.',
+    fr: 'Point faible, non publié. Il est dans la présentation orale, y compris devant un conseil, qui siège en public. Le dossier le cite si une action y répond.',
+    en: 'A weakness, not published. It is in the talk, including before a council, which meets in public. The dossier cites it if an action answers it.',
   },
   publishedWeakness: {
     fr: 'Point faible, publié sur votre site.',

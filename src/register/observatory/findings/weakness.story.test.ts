@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { remarkWords } from '#label/candidature/plan/page.messages.ts';
+import { planWords, remarkWords } from '#label/candidature/plan/page.messages.ts';
 import { planForms } from '#label/candidature/plan/paths.rules.ts';
 import { findingCard } from '../../../../test/harness/finding-steps.ts';
 import { leadInGrenoble } from '../../../../test/harness/list-versions.ts';
@@ -58,12 +58,17 @@ onPeople(
     await addAction({ title: 'Un lieu' });
     for (const page of ['plan', 'verification'])
       (await lead.get(`${dossier}/${page}`)).shows(remarkWords.noAnswer, sentence);
-    assert.doesNotMatch(await talk(), /Robotique : 0/);
-    await addAction({ title: 'Un atelier de robots', basis: key });
+    assert.match(await talk(), /Robotique : 0/);
+    await addAction({ title: 'Un atelier de robots' });
+    const blank = await lead.follow(await lead.get(`${dossier}/plan`), remarkWords.newAction);
+    assert.ok(blank.root.querySelector(`option[value="${key}"][selected]`));
+    const answer = (await lead.get(`${dossier}/plan`)).root.querySelectorAll('a[href*="?constat="]')[1];
+    await lead.send((await lead.get(answer?.getAttribute('href') ?? '')).form(planWords.save));
     const action = await storedRow(world, 'label.plan_action', { title: 'Un atelier de robots' });
     assert.partialDeepStrictEqual(action['finding'], { key, isAnswered: true });
     (await lead.get(`${dossier}/plan`)).lacks(remarkWords.noAnswer);
     assert.match(await talk(), /Robotique : 0.*Un atelier de robots/);
+    assert.match(pdfText(await lead.download(`${dossier}.pdf`)), /Robotique\s:\s0/);
 
     await lead.send((await card()).form(`${w.publish.fr}, ${sentence}`));
     assert.deepEqual(await isPublic(), [true, true, true, true, true]);
