@@ -27,7 +27,6 @@ const topics = {
     verb: { fr: 'ont levé {share} des fonds connus', en: 'raised {share} of known funding' },
     leading: { fr: 'entreprises les mieux financées', en: 'best-funded companies' },
     caption: { fr: 'Fonds levés depuis la création', en: 'Funds raised since founding' },
-    sum: { fr: 'de ces fonds', en: 'these funds' },
     definition: {
       fr: 'Total public des fonds levés par chaque entreprise en activité qui a son siège dans le territoire.',
       en: 'The public total raised by each active company that is based in the territory.',
@@ -38,7 +37,6 @@ const topics = {
     verb: { fr: 'réunissent {share} des emplois connus', en: 'hold {share} of known jobs' },
     leading: { fr: 'premiers employeurs de l’annuaire', en: 'largest employers in the directory' },
     caption: { fr: 'Emplois, au dernier effectif connu', en: 'Jobs, at the latest known headcount' },
-    sum: { fr: 'de ces emplois', en: 'these jobs' },
     definition: {
       fr: 'Dernier effectif exact et public de chaque entreprise en activité, sans les tranches. Un grand employeur ne compte que pour ses emplois locaux.',
       en: 'The latest exact, public headcount of each active company, without brackets. A large employer counts only for its local jobs.',
@@ -69,7 +67,7 @@ export function championsFinding(
   selection: Said | null,
   counted: Counted,
 ): Finding[] {
-  const { unit, verb, leading, caption, sum, definition } = topics[topic];
+  const { unit, verb, leading, caption, definition } = topics[topic];
   const text = (amount: number): Said => inBoth((lang) => valueText(exactValue(amount, unit), lang));
   const [own, others] = split(companies, selection !== null);
   const known = own.length + others.length;
@@ -121,8 +119,10 @@ export function championsFinding(
         ],
       },
       caveat: joinCaveats(
-        largestPartCaveat([...own, ...others], sum) ??
-          largestPartCaveat(own, { fr: `de ces ${amount.fr}`, en: `these ${amount.en}` }),
+        largestPartCaveat([...own, ...others], {
+          fr: `du total de ${total.fr}`,
+          en: `the total of ${total.en}`,
+        }) ?? largestPartCaveat(own, { fr: `de ces ${amount.fr}`, en: `these ${amount.en}` }),
         known < companies.length && coverage,
         hasStatedTotal && statedTotalCaveat,
       ),

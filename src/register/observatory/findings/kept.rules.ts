@@ -1,5 +1,5 @@
-import type { Said } from '#kit/base/i18n.ts';
-import { type Audience, type Finding, isWeakness } from './model/finding.rules.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import { type Audience, type Finding, isWeakness, sentenceOf } from './model/finding.rules.ts';
 import { type Title, titleHolds, withTitle } from './title.rules.ts';
 
 /** The team's page. */
@@ -39,6 +39,12 @@ export function checkKept(row: KeptRow, proposals: readonly Finding[]): KeptFind
   const isTitleStale = row.title !== null && !titleHolds(proposal, row.title, row.lastRead);
   const finding = withTitle(proposal, isTitleStale ? null : row.title);
   return { ...row, finding, withdrawal: proposal.isPublishable ? null : 'private', isTitleStale };
+}
+
+/** Publishing the champions renames the leading companies, which changes nothing if their number and their share stay. */
+export function saysOtherwise(finding: Finding, lastRead: Said, lang: Lang): boolean {
+  const said = (text: string): string => (finding.kind === 'champions' ? String(text.match(/\d+/g)) : text);
+  return said(sentenceOf(finding, lang)) !== said(lastRead[lang]);
 }
 
 export function isShownTo(audience: Audience, { finding, withdrawal, isPublished }: KeptFinding): boolean {

@@ -6,7 +6,7 @@ import { type ChainCounts, chainFinding } from './chain.rules.ts';
 import { championsFinding } from './champions.rules.ts';
 import { cooperationFinding } from './cooperation.rules.ts';
 import { growthFinding } from './growth.rules.ts';
-import { bestThree, checkKept } from './kept.rules.ts';
+import { bestThree, checkKept, saysOtherwise } from './kept.rules.ts';
 import { type Finding, sentenceOf } from './model/finding.rules.ts';
 import { remarkText } from './model/shown.rules.ts';
 import { type Title, titleFaults, titleOf } from './title.rules.ts';
@@ -43,11 +43,19 @@ test('without a selection, nobody is called a champion', () => {
   assert.deepEqual(jobs([], [9, 8, 7, 6, 5, 4, 3, 2, 1], false), []);
 });
 
+test('naming the leading companies as champions is no change, unless a figure moves', () => {
+  const [leading, others] = [Array(5).fill(15), Array(5).fill(5)];
+  const unnamed = only(jobs([], [...leading, ...others], false));
+  const lastRead = { fr: sentenceOf(unnamed, 'fr'), en: sentenceOf(unnamed, 'en') };
+  assert.equal(saysOtherwise(only(jobs(leading, others)), lastRead, 'fr'), false);
+  assert.equal(saysOtherwise(only(jobs(leading, [...others, 5])), lastRead, 'fr'), true);
+});
+
 test('a sum says when one company makes over a third of it, and how many are unknown', () => {
   assert.equal(only(jobs([20, 20, 20], [10, 10, 10, 10])).caveat, null);
   assert.equal(
     only(jobs([50, 10, 10], [10, 10, 10, null])).caveat?.en,
-    'One company accounts for 50% of these jobs. Known for 6 companies out of 7.',
+    'One company accounts for 50% of the total of 100. Known for 6 companies out of 7.',
   );
 });
 

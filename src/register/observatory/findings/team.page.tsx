@@ -10,7 +10,14 @@ import { type Comparison, comparisonPath } from '../benchmark/comparison.rules.t
 import { readComparisons } from '../benchmark/queries.ts';
 import { noSpecialityText } from '../benchmark/standing.component.ts';
 import { arrangeForm, keepForm, type TeamFindings, titleForm } from './forms.page.ts';
-import { bestThree, isShownTo, type KeptFinding, pictureFilePath, publicFindingPath } from './kept.rules.ts';
+import {
+  bestThree,
+  isShownTo,
+  type KeptFinding,
+  pictureFilePath,
+  publicFindingPath,
+  saysOtherwise,
+} from './kept.rules.ts';
 import { findingWords, withdrawalText } from './messages.ts';
 import { FindingCard } from './model/card.component.tsx';
 import { type Finding, isWeakness, sentenceOf } from './model/finding.rules.ts';
@@ -33,7 +40,7 @@ function KeptCard({ visit, all, kept }: Props & { readonly kept: KeptFinding }):
     .map((way): Button => ({ label: w[way], icon: way, kind: 'secondary', name: 'way', value: way }));
   const isWeak = !withdrawal && finding !== null && isWeakness(finding);
   const publication = kept.isPublished ? 'unpublish' : 'publish';
-  const hasChanged = !withdrawal && !kept.title && about !== lastRead[lang];
+  const hasChanged = !withdrawal && !kept.title && finding !== null && saysOtherwise(finding, lastRead, lang);
   const others = ([hasChanged && 'seen', isWeak && publication, 'remove'] as const)
     .filter((way) => way !== false)
     .map((way): Button => ({ label: w[way], kind: 'secondary', name: 'way', value: way }));
