@@ -70,7 +70,7 @@ export function ownTargetFields(fields: readonly Field[], leftOver: readonly str
   const created = Object.entries(newColumnTypes).map(
     ([type, { fr, en }]): TargetField => ({
       name: `column:${type}:new`,
-      label: { fr: `privée : ${fr} (à créer)`, en: `private: ${en} (new)` },
+      label: { fr: `nouvelle colonne privée (${fr})`, en: `new private column (${en})` },
       repeats: true,
       creates: true,
       holds: holdsOf(type),

@@ -74,12 +74,12 @@ export const differenceCounts: Readonly<
   Record<DifferenceKind, Said<(count: number, text: string) => string>>
 > = {
   new: {
-    fr: (count, text) => (count < 2 ? `${text} nouvelle` : `${text} nouvelles`),
-    en: (_, text) => `${text} new`,
+    fr: (count, text) => `${text} ${count < 2 ? 'remplit' : 'remplissent'} une case vide`,
+    en: (count, text) => `${text} ${count === 1 ? 'fills' : 'fill'} an empty field`,
   },
   added: {
-    fr: (count, text) => (count < 2 ? `${text} ajoutée` : `${text} ajoutées`),
-    en: (_, text) => `${text} added`,
+    fr: (count, text) => `${text} ${count < 2 ? 's’ajoute' : 's’ajoutent'} à d’autres dans la même case`,
+    en: (count, text) => `${text} ${count === 1 ? 'joins' : 'join'} others in the same field`,
   },
   shown: {
     fr: (count, text) => `${text} ${count < 2 ? 'remplace' : 'remplacent'} la valeur affichée`,

@@ -12,8 +12,8 @@ export const settingsWords = {
   personName: { fr: 'Votre nom', en: 'Your name' },
   email: { fr: 'Votre adresse électronique', en: 'Your e-mail address' },
   emailHint: {
-    fr: 'Cette adresse sert à vous connecter. Sans serveur de messagerie, lancez « totem sign-in-link » pour obtenir un lien.',
-    en: 'You will use this address to sign in. If there is no mail server, run “totem sign-in-link” to get a link.',
+    fr: 'Cette adresse sert à vous connecter. Si le site n’envoie pas de courriel, la page de connexion dit comment obtenir votre lien.',
+    en: 'You will use this address to sign in. If the site sends no mail, the sign-in page says how to get your link.',
   },
   runs: { fr: 'Sur quoi venez-vous travailler ?', en: 'What have you come to work on?' },
   application: { fr: 'Une candidature à un label', en: 'An application for a label' },

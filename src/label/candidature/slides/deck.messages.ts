@@ -82,7 +82,7 @@ export const deckWords = {
     en: (amount: string | null) => (amount ? `${amount} in kind` : 'in kind, not valued'),
   },
   cash: {
-    fr: (total: string, years: string) => `En numéraire\u00a0: ${total}${years && `, dont ${years}`}.`,
+    fr: (total: string, years: string) => `En argent\u00a0: ${total}${years && `, dont ${years}`}.`,
     en: (total: string, years: string) => `In cash: ${total}${years && `, of which ${years}`}.`,
   },
   thanks: { fr: 'Merci. Nous répondons à vos questions.', en: 'Thank you. We will take your questions.' },
