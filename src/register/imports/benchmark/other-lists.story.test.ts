@@ -59,7 +59,11 @@ onPeople(
       w.notNational,
       w.changed,
     );
-    (await importPublicList(lead, nationalList(2), { title: 'Pays' })).shows(w.noRank);
+    (await importPublicList(lead, nationalList(2), { title: 'Pays' })).shows(w.noRank, w.fewRows);
+    const schools = nationalCompanies(2).map((one, at) => [...one, ['1', ''][at] ?? '900'].join(';'));
+    const summed = { kind: 'academic', summed: 'Inscrits', ownRows: 'count' };
+    const withBlank = ['Nom;Ville;Inscrits', ...schools, 'Arvel;Nice;900', 'Bornex;Toulon;900'].join('\n');
+    (await importPublicList(lead, withBlank, { title: 'Écoles' }, summed)).shows(w.blankRows);
     const names = nationalCompanies(2).map(([name]) => name);
     const file = ['Nom', ...names].join('\n');
     const done = await importPublicList(lead, file, { title: 'Next40 2026' }, { replaces: 'none' });

@@ -5,7 +5,7 @@ import { may } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { registerPermissions } from '#register/actors/core/permissions.ts';
 import { publicReader } from '#register/actors/core/visibility.queries.ts';
-import { findingsOf } from '#register/observatory/benchmark/findings.rules.ts';
+import { findingsOf, rankObstacle } from '#register/observatory/benchmark/findings.rules.ts';
 import { measuresOf } from '#register/observatory/benchmark/measures.rules.ts';
 import { hasBenchmark, readComparisons } from '#register/observatory/benchmark/queries.ts';
 import { standingText } from '#register/observatory/benchmark/standing.component.ts';
@@ -33,7 +33,11 @@ async function rankLines({ ctx, lang }: Visit, id: string): Promise<string[]> {
   const standings = measures
     .filter((measure) => findings.length === 0 || measure.isPerInhabitant)
     .filter(({ key }) => !findings.some((one) => one.key.endsWith(`-${key}-${comparison.list.key}`)))
-    .map((measure) => `${w.noFinding} ${measure.name[lang]}. ${standingText(comparison, measure, lang)}`);
+    .map((measure) => {
+      const obstacle = measure.of(comparison.own) > 0 && rankObstacle(comparison, measure);
+      const standing = `${w.noFinding} ${measure.name[lang]}. ${standingText(comparison, measure, lang)}`;
+      return obstacle ? `${standing} ${w[obstacle]}` : standing;
+    });
   const isUnsummed = comparison.list.counts.column && !measures.some((one) => one.isColumn);
   return [
     ...findings.map((one) => findingLabel(one, lang)),

@@ -35,6 +35,18 @@ export const listWords = {
   },
   brought: { fr: 'Ce que cette liste apporte à vos constats', en: 'What this list brings to your findings' },
   noFinding: { fr: 'Pas de constat\u00a0:', en: 'No finding:' },
+  blankRows: {
+    fr: 'Ce rang ne fait pas un point faible : le chiffre manque pour une partie des lignes de votre territoire, dont le vrai rang est peut-être meilleur.',
+    en: 'This rank is not a weakness: the figure is missing for some of your territory’s rows, so its true rank may be better.',
+  },
+  fewRows: {
+    fr: 'Ce chiffre repose sur moins de cinq organisations de votre territoire.',
+    en: 'This figure rests on fewer than five of your territory’s organisations.',
+  },
+  smallGroup: {
+    fr: 'Il faudrait au moins huit territoires à comparer.',
+    en: 'It would take at least eight territories to compare.',
+  },
   fewValues: {
     fr: 'La colonne choisie ne donne pas de rang : elle est vide dans les deux tiers des lignes.',
     en: 'The chosen column gives no rank: it is blank in two thirds of the rows.',

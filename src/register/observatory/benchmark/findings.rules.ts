@@ -153,15 +153,29 @@ function hasEnough({ own: { tally } }: Comparison, { period, isColumn }: Measure
   return (period ? (tally.raised[period]?.companies ?? 0) : tally.companies) >= companiesMin;
 }
 
+/** The smallest places of a group are last in any total, which says nothing of them. */
+function isInLastThird({ own, group }: Comparison, measure: Measure): boolean {
+  const size = group.length + 1;
+  return measure.isPerInhabitant && 3 * (size + 1 - standingOf(own, group, measure.of).rank) <= size;
+}
+
+/** What keeps a rank from being a finding, where it is not the rank itself. */
+export function rankObstacle(
+  comparison: Comparison,
+  measure: Measure,
+): 'smallGroup' | 'blankRows' | 'fewRows' | null {
+  if (comparison.group.length + 1 < groupMin) return 'smallGroup';
+  if (hasEnough(comparison, measure, isInLastThird(comparison, measure))) return null;
+  return measure.isColumn ? 'blankRows' : 'fewRows';
+}
+
 function rankFinding(comparison: Comparison, measure: Measure): Finding[] {
   const { own, group, list, isComposite } = comparison;
   const { column = '', word } = list.counts;
   const { rank, ahead, tied } = standingOf(own, group, measure.of);
   const size = group.length + 1;
-  // The smallest places of a group are last in any total, which says nothing of them.
-  const isWeak = measure.isPerInhabitant && 3 * (size + 1 - rank) <= size;
-  if (size < groupMin || !hasEnough(comparison, measure, isWeak) || (3 * (rank + tied) > size && !isWeak))
-    return [];
+  const isWeak = isInLastThird(comparison, measure);
+  if (rankObstacle(comparison, measure) || (3 * (rank + tied) > size && !isWeak)) return [];
   const drawn = leaders(own, group, measure.of, barsMax);
   const count = numberText(isComposite ? group.length : size);
   const names = groupName(comparison);
