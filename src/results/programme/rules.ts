@@ -131,7 +131,13 @@ function withFictitiousApart(records: Records, results: Figure[]): Figure[] {
       own.flatMap(({ slug }) => commitments.get(slug) ?? []),
       href,
     );
-  const held = fictitious.filter((one) => isInForce(labelStatus(one)));
+  const listed = new Set([
+    ...fictitious.map(({ slug }) => slug),
+    ...records.network.territories.map(({ key }) => key),
+  ]);
+  const held = labels.filter(
+    (one) => one.isFictitious && listed.has(one.slug) && isInForce(labelStatus(one)),
+  );
   return [
     keptOf(labels.filter((one) => !one.isFictitious && labelStatus(one))),
     { key: 'labelled', value: held.length, href, isFictitious: true },
