@@ -215,6 +215,7 @@ story('the story starts in the table, and one button leads from each result to t
   await loadExampleYear(world.ctx);
   const before = await realRecords(world);
   const who = world.visitor();
+  assert.ok(!(await who.get('/')).root.querySelector('.story-bar'), 'no bar before anybody begins');
   const opening = await who.get('/territoire');
   opening.shows('84 entreprises réelles').lacks('94 entreprises', 'passées par un incubateur');
   assert.equal(textsOf(opening, '.block-cards .block-card').length, 3);
@@ -245,8 +246,13 @@ story('the story starts in the table, and one button leads from each result to t
   const filed = await submit(who, await press(who, dossier), 'attests', { attests: 'yes' });
   const label = assertShows(await press(who, filed), 'decision', applicationPath);
   assert.ok(label.root.querySelector('[data-labelled]') && !supporters.root.querySelector('[data-labelled]'));
+  assert.match(
+    label.root.querySelector('[data-labelled] + p:has(a[href$="/extrait.pdf"])')?.text ?? '',
+    /^Décision du 23 novembre 2026 .*, Ministère.* jusqu’au /,
+  );
   const project = assertShows(await press(who, label), 'followUp', projectPath);
   await assertFirstYear(world);
+  assert.match((await who.get('/programme')).text, /7\s?territoires labellisés.*sur la carte, dont 7 /s);
   assert.equal((await press(who, project)).withStatus(200).path, '/acteurs/imports/nouveau');
 
   const authorOf = async (event: string): Promise<unknown> => {

@@ -165,8 +165,8 @@ export const actionWords: Readonly<Record<ActionKey, ActionWords>> = {
       }),
     },
     instruction: ([gap, year, needed = 0]) => ({
-      fr: `Voici votre second tableau. Il manque ${money(gap, 'fr')} en ${year} : portez cette année-là les entreprises partenaires à ${formatNumber(needed / 100, 'fr')}.`,
-      en: `This is your second table. ${year} is ${money(gap, 'en')} short: raise the partner companies to ${formatNumber(needed / 100, 'en')} for that year.`,
+      fr: `Voici votre second tableau. Pour trouver ${money(gap, 'fr')} en ${year}, portez cette année-là les entreprises partenaires à ${formatNumber(needed / 100, 'fr')}.`,
+      en: `This is your second table. To find ${money(gap, 'en')} in ${year}, raise the partner companies to ${formatNumber(needed / 100, 'en')} for that year.`,
     }),
     saved: { fr: 'Le budget est bouclé.', en: 'The budget balances.' },
     see: { fr: 'Revoir la présentation', en: 'See the talk again' },

@@ -61,7 +61,7 @@ export const hasStory: (ctx: Ctx) => Promise<boolean> = cached({
 const cachedBeginning: (ctx: Ctx) => Promise<boolean> = cached({
   dependsOn: ['register/kept_finding', 'people/example'],
   load: async (ctx: Ctx) =>
-    (await findingChoices(ctx)).length > 0 ||
+    (await hasKeptFinding(ctx)) ||
     (await chainedRows(ctx, { subject: beginningSubject, events: ['example.loaded'] })).length > 0,
 });
 
@@ -82,7 +82,7 @@ export function isStoryBegun(ctx: Ctx): Promise<boolean> {
 
 async function loadProgress(ctx: Ctx): Promise<Progress> {
   const { state } = present(await findCandidature(ctx, applicationSlug), 'the story has its application');
-  const hasKept = (await findingChoices(ctx)).includes('territory_finding.kept');
+  const hasKept = await hasKeptFinding(ctx);
   const filed = (await listDeposits(ctx, applicationId)).length;
   const plan = await readPlan(ctx, applicationId);
   const vote = await voteState(ctx);
@@ -113,12 +113,12 @@ async function loadProgress(ctx: Ctx): Promise<Progress> {
   return { states, isStopped: stopped.includes(state) };
 }
 
-/** The events of the findings that a person kept or removed. The example's own have no author, or were given a title. */
-async function findingChoices({ db }: Ctx): Promise<string[]> {
-  const { rows } = await sql<{ event: string }>`select event from journal.entry
+/** Whether a person kept a finding. The example's own have no author, or were given a title. */
+async function hasKeptFinding({ db }: Ctx): Promise<boolean> {
+  const { rows } = await sql`select 1 from journal.entry
     where subject = ${`register/kept_finding/${territoryId}`} and mandate_id is not null
-      and event in ('territory_finding.kept', 'territory_finding.removed')`.execute(db);
-  return rows.map(({ event }) => event);
+      and event = 'territory_finding.kept'`.execute(db);
+  return rows.length > 0;
 }
 
 /** An example that was loaded before release 0.12 has no plan. */
