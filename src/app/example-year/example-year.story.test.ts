@@ -82,7 +82,7 @@ async function assertTeamsYear(world: World): Promise<void> {
   const lead = await world.enter('mandate/territory-lead');
   (await lead.get('/mon-espace')).shows(
     'Cryptorelle (fictive)',
-    'Galerobo (fictive)',
+    'Robotisère (fictive)',
     'Soirée robotique (fictive)',
   );
   const company = await world.enter('mandate/company-manager');
