@@ -55,7 +55,10 @@ test('a row is typed by keyboard, each cell is saved when it is left, and nothin
   await Promise.all([colleague.waitForResponse(address), colleague.keyboard.press('Enter')]);
   await cell('Totem, Pilote').fill('La Région');
   await page.keyboard.press('ArrowDown');
-  await page.getByText(/Le Port.*dans cette case/).waitFor();
+  await page
+    .getByText(/Le Port.*dans cette case/)
+    .first()
+    .waitFor();
   assert.equal(await cell('Totem, Pilote').inputValue(), 'La Région');
 
   await cell('Totem, Total').fill('12 $');
