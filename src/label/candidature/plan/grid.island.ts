@@ -19,6 +19,10 @@ let waiting = 0;
 
 export function startPlanGrid(): void {
   document.addEventListener('change', ({ target }) => isCell(target) && save(target));
+  document.addEventListener('input', ({ target }) => {
+    // A page that is fetched while the pointer is on its link would show the plan from before the save.
+    if (isCell(target)) document.body.dataset['turboPrefetch'] = 'false';
+  });
   document.addEventListener('keydown', onKey);
   addEventListener('submit', saveAll, true);
   document.addEventListener('turbo:before-visit', (event) => {
