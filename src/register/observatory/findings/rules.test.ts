@@ -44,7 +44,8 @@ test('without a selection, nobody is called a champion', () => {
 });
 
 test('naming the leading companies as champions is no change, unless a figure moves', () => {
-  const [leading, others] = [Array(5).fill(15), Array(5).fill(5)];
+  const leading = Array(5).fill(15);
+  const others = Array(5).fill(5);
   const unnamed = only(jobs([], [...leading, ...others], false));
   const lastRead = { fr: sentenceOf(unnamed, 'fr'), en: sentenceOf(unnamed, 'en') };
   assert.equal(saysOtherwise(only(jobs(leading, others)), lastRead, 'fr'), false);
