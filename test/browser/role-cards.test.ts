@@ -307,12 +307,12 @@ test('the story is played from the home page on a phone: in order, out of order 
   }
   await page.locator('.story-bar [data-story-end]').waitFor();
   // The score is read in another role, so its second post signs in, and writes nothing else.
-  const last = await lastEntry(world);
+  const lastWrite = async () =>
+    (await lastEntries(world, 10)).findLast(({ event }) => event !== 'session.opened');
+  const before = await lastWrite();
+  assert.ok(before);
   assert.equal((await post('score')).status(), 303);
-  assert.deepEqual(
-    (await lastEntries(world, 2)).filter(({ event }) => event !== 'session.opened'),
-    [last],
-  );
+  assert.deepEqual(await lastWrite(), before);
   assert.deepEqual(complaints.splice(0), []);
 });
 
