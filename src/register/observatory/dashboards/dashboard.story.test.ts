@@ -149,7 +149,7 @@ story('each chart downloads alone, with the territory and its source', async (wo
       root.querySelectorAll('svg a, li a').map((one) => one.getAttribute('href').split('/acteurs')[1]);
     assert.deepEqual(links(svg), links(chart));
     assert.equal(svg.querySelector('text').text, 'Digital Grenoble');
-    assert.match(svg.text, new RegExp(`Grenoble-Alpes-Métropole.*${dashboardWords.sources.fr}`));
+    assert.match(svg.text, new RegExp(`Grenoble-Alpes-Métropole.*${dashboardWords.sources.fr}`, 's'));
   }
   assert.equal((await visitor.raw('/acteurs/tableau.svg?graphique=aucun')).status, 404);
 });
