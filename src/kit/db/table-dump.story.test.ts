@@ -40,7 +40,8 @@ onEmpty('dumped rows are copied back as they were, whatever their text', async (
 onEmpty('a part stays small where long rows follow short ones', async (world) => {
   const connection = await connectionOf(world);
   await connection.exec(`create schema trial; create table trial.thing (number integer primary key, note text);
-    insert into trial.thing select number, repeat('x', case when number between 201 and 212 then 500000 else 1 end)
+    insert into trial.thing select number, case when number between 201 and 212
+      then (select string_agg(md5(part::text), '') from generate_series(1, 15625) as part) else 'x' end
     from generate_series(1, 300) as number`);
   const parts: string[][] = [];
   for await (const lines of linesOf(connection, { name: 'trial.thing', columns: ['number', 'note'] }))
