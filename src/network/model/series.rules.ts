@@ -10,6 +10,7 @@ import {
   figuresFor,
   shownTotals,
   sumOf,
+  withJobsFrom,
   type Years,
 } from './totals.rules.ts';
 
@@ -32,13 +33,19 @@ export function declaredIn({ kind, series, content, addedAt }: Member, year: num
   return hasTakenOver ? null : series;
 }
 
+/** Of a member's own totals, those that can stand for this year. */
+export function totalsUpTo({ kind, readAt }: Member, totals: readonly Total[], year: number): Total[] {
+  const isSite = kind === 'instance' || kind === 'hosted';
+  return withJobsFrom(totals, isSite && readAt ? Math.min(year, yearOf(civilDay(readAt))) : 0);
+}
+
 /** `select` gives a site's totals. Its cohort is its own, whichever source counts. */
 export function memberFigures(
   member: Member | null,
   years: Years,
   select: (all: AllTotals) => readonly Total[] = shownTotals,
 ): Figures {
-  const own = member?.content ? select(member.content) : [];
+  const own = member?.content ? totalsUpTo(member, select(member.content), years.latest) : [];
   const totalsIn = (year: number): readonly Total[] => (member && declaredIn(member, year)?.totals) ?? own;
   const figures = figuresFor(totalsIn(years.latest), years);
   const raised = [...totalsIn(years.raised), ...own, ...(member?.series?.totals ?? [])];

@@ -216,6 +216,11 @@ export function figureIn(totals: readonly Total[], measure: string, year: number
   );
 }
 
+/** A site gives the jobs of every year up to its reading, so an earlier year's do not replace those that it lacks. */
+export function withJobsFrom(totals: readonly Total[], year: number): Total[] {
+  return totals.filter((one) => one.measure !== 'jobs' || (one.year ?? 0) >= year);
+}
+
 export function figuresFor(totals: readonly Total[], { latest, raised }: Years): Figures {
   return {
     organisations: figureIn(totals, 'organisations', latest),

@@ -12,8 +12,9 @@ import { holderPath } from '#proof/public.ts';
 import { FigureLink } from '../members/figure.component.tsx';
 import { networkPath, siteLink, yearOf } from '../model/member.rules.ts';
 import { measureName, networkWords, valueText } from '../model/messages.ts';
+import { totalsUpTo } from '../model/series.rules.ts';
 import type { Total } from '../model/summary.rules.ts';
-import { figuresFor, shownTotals, wholeTotals } from '../model/totals.rules.ts';
+import { figuresFor, shownTotals, wholeTotals, withJobsFrom } from '../model/totals.rules.ts';
 import { membersIn } from '../national/network.rules.ts';
 import { readNetwork } from '../national/queries.ts';
 import { shownMeasures } from '../national/table.component.tsx';
@@ -64,14 +65,15 @@ async function comparedOf({ ctx, site }: Visit, office: Office | undefined): Pro
     };
   const medians = office?.content ?? local;
   if (!medians) return null;
+  const year = yearOf(civilDay(ctx.now()));
   // A team that applied here may keep its directory on another site.
   const linked = network?.territories.find((one) => one.label?.organisationId === territory.id)?.member;
   if (linked?.content && linked.kind !== 'hosted')
-    return { medians, totals: shownTotals(linked.content), url: linked.url };
+    return { medians, totals: totalsUpTo(linked, shownTotals(linked.content), year), url: linked.url };
   if ((await ownSites(ctx)).has(territory.id)) return null;
   // An office of an earlier release gives the medians of whole directories.
   const select = medians.territoryTotals ? shownTotals : wholeTotals;
-  const totals = select(summaryTotals(await ownSummary({ ...ctx, territory }, site)));
+  const totals = withJobsFrom(select(summaryTotals(await ownSummary({ ...ctx, territory }, site))), year);
   return { medians, totals, url: scopedPath('territory', territory, '/').replace(/\/$/, '') };
 }
 
