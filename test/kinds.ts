@@ -13,6 +13,8 @@ export interface Kind {
   readonly prepared?: boolean;
   /** With a server, that first start is on it, and they get copies of its database: pages then take less processor time. */
   readonly preparedOnServer?: boolean;
+  /** Its files get the embedded data folder, and may ask `serverInstance` for such a copy too. */
+  readonly preparedOnBoth?: boolean;
   /** Needs Chromium. */
   readonly browser?: boolean;
   /** Its files are divided among the processes. */
@@ -61,7 +63,14 @@ export const kinds: readonly Kind[] = [
   },
   { name: 'races', files: ['test/races/*.test.ts'], server: 'required' },
   { name: 'commands', files: ['test/{commands,postgres}/*.test.ts'], apart: true, prepared: true },
-  { name: 'crash', files: ['test/crash/*.test.ts'], server: 'optional', apart: true, prepared: true },
+  {
+    name: 'crash',
+    files: ['test/crash/*.test.ts'],
+    server: 'optional',
+    apart: true,
+    prepared: true,
+    preparedOnBoth: true,
+  },
   { name: 'smoke', files: ['test/smoke/*.test.ts'], apart: true, prepared: true, browser: true },
   nodeAlone,
   rules,

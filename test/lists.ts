@@ -57,8 +57,28 @@ export const embeddedStories: readonly string[] = [
   'test/stories/backup-files.test.ts',
 ];
 
+/** Slow files, each with the tests of `.ci/run` that check its main rules. */
+export const coveredBy: Readonly<Record<string, string>> = {
+  'test/browser/champions.test.ts': 'test/stories/champions.test.ts',
+  'test/browser/debate.test.ts': 'src/council/debate/',
+  'test/browser/editor-pastes.test.ts': 'test/browser/form-fields.test.ts',
+  'test/browser/grid.test.ts': 'test/smoke/grid.test.ts',
+  'test/browser/live-connection.test.ts': 'test/browser/live-page.test.ts',
+  'test/browser/match-review.test.ts': 'src/register/actors/matching/',
+  'test/browser/nomination.test.ts': 'src/council/nominations/',
+  'test/browser/role-cards.test.ts': 'src/app/example-story/',
+  'test/browser/substitutes.test.ts': 'src/council/members/',
+  'test/browser/support-campaign.test.ts': 'src/intake/letters/',
+  'test/browser/trade-show.test.ts': 'src/outreach/show.story.test.ts',
+  'test/browser/two-founders.test.ts': 'test/browser/company-journey.test.ts',
+  'test/browser/whole-sitting-keyboard.test.ts': 'test/browser/sitting-live.test.ts',
+  'test/crash/kill9-move.test.ts': 'test/upgrade/b9f855037-example.test.ts',
+  'test/crash/kill9.test.ts': 'test/crash/kill9-voting.test.ts',
+};
+
 /** Left to `npm run test:all`, so that `.ci/run` ends within an hour, even on a slow host. */
 export const slowFiles: readonly string[] = [
+  ...Object.keys(coveredBy),
   // The oldest and the newest release stay, and the oldest goes through every migration.
   'test/upgrade/bd009a60-',
   'test/upgrade/27228120-',
@@ -102,7 +122,6 @@ export const slowFiles: readonly string[] = [
   'test/crash/kill9-import.test.ts',
   'test/crash/kill9-mailing.test.ts',
   'test/crash/kill9-secret-vote.test.ts',
-  'test/crash/kill9-voting.test.ts',
 ];
 
 export function isListed(list: readonly string[], file: string): boolean {

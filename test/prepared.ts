@@ -20,6 +20,15 @@ export async function variablesFor(
   return {
     ...(server && kind.server ? await serverVariables(kind, server) : {}),
     ...(kind.prepared ? await once(`started ${startOn !== null}`, () => startOnce(startOn, scratch)) : {}),
+    ...(kind.preparedOnBoth && server ? await serverInstanceVariables(server, scratch) : {}),
+  };
+}
+
+async function serverInstanceVariables(server: PostgresServer, scratch: string): Promise<Variables> {
+  const started = await once('started true', () => startOnce(server, scratch));
+  return {
+    TOTEM_TEST_SERVER_FOLDER: started['TOTEM_TEST_PREPARED'] ?? '',
+    TOTEM_TEST_SERVER_DATABASE: started['TOTEM_TEST_PREPARED_DATABASE'] ?? '',
   };
 }
 

@@ -3,7 +3,7 @@ import { constants, cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { freshDatabase, postgresServer } from '../postgres/server.ts';
+import { freshDatabase, type PostgresServer, postgresServer } from '../postgres/server.ts';
 import { withoutWasmInlining } from '../v8-flags.ts';
 
 /** The started program. Ending it any way leaves a folder the caller gave; a folder made here goes with `stop`. */
@@ -27,9 +27,8 @@ const root = fileURLToPath(new URL('../../', import.meta.url));
  * A data folder under the temporary one, where the program with its example was started before: a copy of the one that
  * `npm test` makes once a run (TOTEM_TEST_PREPARED). Empty where a test file runs by itself: that start is then a first one.
  */
-export function dataFolderOf(name = 'app'): string {
+export function dataFolderOf(name = 'app', prepared = process.env['TOTEM_TEST_PREPARED']): string {
   const folder = mkdtempSync(join(tmpdir(), `totem-${name}-`));
-  const prepared = process.env['TOTEM_TEST_PREPARED'];
   if (prepared && existsSync(prepared))
     cpSync(prepared, folder, { recursive: true, mode: constants.COPYFILE_FICLONE });
   return folder;
@@ -53,6 +52,19 @@ export async function instanceOf(name?: string): Promise<Instance> {
     remove: async () => {
       rmSync(dataFolder, { recursive: true, force: true });
       await server?.stop();
+    },
+  };
+}
+
+/** The same on this server, in a file whose other tests use the embedded database. */
+export async function serverInstance(server: PostgresServer): Promise<Instance> {
+  const dataFolder = dataFolderOf('server', process.env['TOTEM_TEST_SERVER_FOLDER'] ?? '');
+  return {
+    dataFolder,
+    env: { DATABASE_URL: await freshDatabase(server, process.env['TOTEM_TEST_SERVER_DATABASE']) },
+    remove: async () => {
+      rmSync(dataFolder, { recursive: true, force: true });
+      await server.stop();
     },
   };
 }

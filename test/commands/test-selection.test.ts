@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { seedsToPlay } from '../harness/seeds.ts';
 import { filesOf, root, stories } from '../kinds.ts';
-import { embeddedStories, isListed, longRules, quickStories, slowFiles } from '../lists.ts';
+import { coveredBy, embeddedStories, isListed, longRules, quickStories, slowFiles } from '../lists.ts';
 import { select } from '../selection.ts';
 
 const runsOf = (part, names = [], cwd = root) =>
@@ -53,6 +53,14 @@ test('each line of a list names a file', () => {
       everyFile.some((file) => file.startsWith(start)),
       start,
     );
+});
+
+test('CI runs the tests that are named as covering a slow file', () => {
+  const inCi = [...select('quick', [], root), ...select('rest', [], root)].map(({ file }) => file);
+  assert.deepEqual(
+    Object.values(coveredBy).filter((start) => !inCi.some((file) => file.startsWith(start))),
+    [],
+  );
 });
 
 test('CI upgrades from the oldest and the newest release', () => {

@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { openPglite } from '#kit/db/pglite-source.ts';
 import { openServer } from '#kit/db/server-source.ts';
-import { dataFolderOf, startApp } from '../browser/start-app.ts';
-import { freshDatabase, postgresServer } from '../postgres/server.ts';
+import { dataFolderOf, serverInstance, startApp } from '../browser/start-app.ts';
+import { postgresServer } from '../postgres/server.ts';
 import { type CrashReport, crashWhileVoting } from './crash-while-voting.ts';
 import { assertStoredOnce } from './stored-ballots.ts';
 
@@ -30,16 +29,14 @@ test('kill -9 while members vote, embedded database: each acknowledged ballot is
 test('kill -9 while members vote, PostgreSQL server: each acknowledged ballot is there, once', async (t) => {
   const server = await postgresServer();
   if (!server) return t.skip('no PostgreSQL server here');
-  const dataFolder = mkdtempSync(join(tmpdir(), 'totem-crash-'));
-  const url = await freshDatabase(server);
+  const { dataFolder, env, remove } = await serverInstance(server);
   try {
-    const report = await crashWhileVoting(() => startApp({ dataFolder, env: { DATABASE_URL: url } }), rounds);
+    const report = await crashWhileVoting(() => startApp({ dataFolder, env }), rounds);
     assertProven(report);
-    const source = openServer(url);
+    const source = openServer(env['DATABASE_URL'] ?? '');
     await assertStoredOnce(source, report);
     await source.close();
   } finally {
-    await server.stop();
-    rmSync(dataFolder, { recursive: true, force: true });
+    await remove();
   }
 });

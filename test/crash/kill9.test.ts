@@ -1,14 +1,12 @@
 import assert from 'node:assert/strict';
 import { randomInt, randomUUID } from 'node:crypto';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { rmSync } from 'node:fs';
 import { test } from 'node:test';
 import { setTimeout as wait } from 'node:timers/promises';
 import { exampleId } from '#kit/base/ids.ts';
-import { dataFolderOf, type RunningApp, startApp } from '../browser/start-app.ts';
+import { dataFolderOf, type RunningApp, serverInstance, startApp } from '../browser/start-app.ts';
 import { visitorAt } from '../harness/http-visitor.ts';
-import { freshDatabase, postgresServer } from '../postgres/server.ts';
+import { postgresServer } from '../postgres/server.ts';
 
 // Enough rounds to hit a transaction in its middle, few enough to stay in the time given.
 const rounds = 6;
@@ -22,14 +20,8 @@ test('kill -9 in the middle, embedded database: everything acknowledged is there
 test('kill -9 in the middle, PostgreSQL server: everything acknowledged is there, once', async (t) => {
   const server = await postgresServer();
   if (!server) return t.skip('no PostgreSQL server here');
-  const dataFolder = mkdtempSync(join(tmpdir(), 'totem-crash-'));
-  const env = { DATABASE_URL: await freshDatabase(server) };
-  try {
-    await killAgainAndAgain(() => startApp({ dataFolder, env }));
-  } finally {
-    await server.stop();
-    rmSync(dataFolder, { recursive: true, force: true });
-  }
+  const { dataFolder, env, remove } = await serverInstance(server);
+  await killAgainAndAgain(() => startApp({ dataFolder, env })).finally(remove);
 });
 
 async function killAgainAndAgain(start: () => Promise<RunningApp>): Promise<void> {
