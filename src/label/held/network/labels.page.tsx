@@ -28,6 +28,8 @@ export const showLabels: Screen = async (visit) => {
       day,
     );
   const given = rows.filter((one) => one.standing.kind !== 'without' || one.ended).length;
+  const succeeded = succeededLabels(starts, day);
+  const expired = rows.filter((one) => hasEnded(one) && mayHoldLabel(one) && !succeeded.has(one.slug));
   return page(visit, {
     title: w.title,
     description: w.lead,
@@ -38,12 +40,12 @@ export const showLabels: Screen = async (visit) => {
         <DayChoice visit={visit} path="/labels" asked={asked} />
         <h2 id="labels-on">{w.on(formatPartialDate(day, lang))}</h2>
         {rows.some(hasEnded) && <p>{w.given(given)}</p>}
-        <p>{w.count(count('held', 'suspended'), count('perhaps', 'undated'))}</p>
+        <p>{w.count(count('held', 'suspended'), count('perhaps', 'undated'), expired.length)}</p>
         {rows.some(mayHoldLabel) ? (
           <LabelTable
             visit={visit}
             rows={rows.filter(mayHoldLabel)}
-            succeeded={succeededLabels(starts, day)}
+            succeeded={succeeded}
             caption={w.on(formatPartialDate(day, lang))}
           />
         ) : (

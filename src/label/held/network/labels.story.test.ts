@@ -53,6 +53,7 @@ story(
     const wrong = await visitor().get('/labels?au=2015-02-30');
     assert.equal(wrong.status, 200);
     assert.match(wrong.text, /Cette date n’existe pas/);
+    assert.match(wrong.text, /Aucun label en cours connu\s: 17\sexpirés dont la suite .*, 1 à confirmer/);
     assert.match(wrong.text, /18 labels décernés/, 'the figure of the programme’s page, which leads here');
   },
 );

@@ -14,10 +14,16 @@ export const labelsWords = {
   },
   on: { fr: (day: string) => `Le ${day}`, en: (day: string) => `On ${day}` },
   count: {
-    fr: (held: number, perhaps: number) =>
-      `${counted(held, 'fr', 'territoire labellisé', 'territoires labellisés')}${perhaps > 0 ? `, ${perhaps} à confirmer faute de date précise` : ''}`,
-    en: (held: number, perhaps: number) =>
-      `${counted(held, 'en', 'labelled territory', 'labelled territories')}${perhaps > 0 ? `, ${perhaps} unconfirmed (exact date unknown)` : ''}`,
+    fr: (held: number, perhaps: number, expired: number) =>
+      (held === 0 && expired > 0
+        ? `Aucun label en cours connu : ${counted(expired, 'fr', 'expiré')} dont la suite n’est pas connue`
+        : counted(held, 'fr', 'territoire labellisé', 'territoires labellisés')) +
+      (perhaps > 0 ? `, ${perhaps} à confirmer faute de date précise` : ''),
+    en: (held: number, perhaps: number, expired: number) =>
+      (held === 0 && expired > 0
+        ? `No label is known to be valid: ${expired} expired (later status not known)`
+        : counted(held, 'en', 'labelled territory', 'labelled territories')) +
+      (perhaps > 0 ? `, ${perhaps} unconfirmed (exact date unknown)` : ''),
   },
   given: {
     fr: (count: number) =>
