@@ -209,9 +209,8 @@ interface SumProps {
 function SumRow({ sums, label, text, after }: SumProps): VNode {
   return (
     <tr class="plan-sum">
-      <th scope="row" colSpan={3}>
-        {label}
-      </th>
+      <th scope="row">{label}</th>
+      <td colSpan={2} />
       {[...sums.years, sums].map((balance, rank) => (
         <td key={rank} class="plan-amount">
           {text(balance)}
