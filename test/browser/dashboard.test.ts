@@ -47,7 +47,7 @@ test('without scripts, the perimeter and the year are changed, and a number open
   await page.locator('#perimetre').selectOption('epci-200040715');
   await page.locator('#annee').selectOption('2018');
   await page.getByRole('form', { name: 'Périmètre' }).getByRole('button', { name: 'Afficher' }).click();
-  await page.getByText('73 organisations : Grenoble-Alpes-Métropole').waitFor();
+  await page.getByText('67 organisations : Grenoble-Alpes-Métropole').waitFor();
   await page.locator('.figures').getByRole('link', { name: 'Étudiants inscrits', exact: true }).click();
   await page.getByRole('heading', { name: 'Étudiants inscrits, 2018-2019' }).waitFor();
   await page.getByRole('link', { name: 'Revenir au tableau de bord' }).click();

@@ -8,6 +8,7 @@ import { after, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import type { BrowserContext, BrowserContextOptions, Page } from 'playwright-core';
 import { exampleId } from '#kit/base/ids.ts';
+import { listedTotal } from '../harness/actor-steps.ts';
 import { sharedData } from '../harness/shared-data.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
 import { instanceOf, startApp, withoutExampleYear } from './start-app.ts';
@@ -132,10 +133,7 @@ test('the live map: by keyboard, from a group of towns to the list of one', asyn
   await town.focus();
   await page.keyboard.press('Enter');
   await page.waitForURL(/\/acteurs\?commune=/);
-  assert.match(
-    (await page.locator('#results-count').textContent()) ?? '',
-    new RegExp(`^${count} organisation`),
-  );
+  assert.equal(listedTotal(await page.locator('#results-count').textContent()), Number(count));
   assert.ok((await page.locator('.filters-on').textContent())?.includes(name));
   // Back: the map is made again, once.
   await page.goBack();
@@ -168,10 +166,7 @@ test('without scripts: the drawings, their links, the graph’s form', async () 
     const disc = page.getByRole('link', { name: /^Grenoble.* : \d+$/ });
     const count = /\d+$/.exec((await disc.locator('title').textContent()) ?? '')?.[0];
     await disc.click();
-    assert.match(
-      (await page.locator('.results-count').textContent()) ?? '',
-      new RegExp(`^${count} organisations`),
-    );
+    assert.equal(listedTotal(await page.locator('.results-count').textContent()), Number(count));
     await page.goto(`${app.url}/acteurs/graphe`);
     await page.getByLabel('Période').selectOption('2014');
     await page.getByLabel('Centrer sur').selectOption('minalogic');

@@ -16,3 +16,9 @@ export async function listedNames(visitor: Visitor, path = '/acteurs.json'): Pro
   const { actors } = JSON.parse((await visitor.get(path)).body) as { actors: { name: string }[] };
   return actors.map((one) => one.name);
 }
+
+/** 162, for « 150 organisations, plus 12 fiches fictives ». */
+export function listedTotal(text: string | null | undefined): number {
+  const fictitious = /plus (\d+)\s(fiche|fictitious)/.exec(text ?? '')?.[1] ?? 0;
+  return Number(/\d+/.exec(text ?? '')?.[0]) + Number(fictitious);
+}

@@ -7,7 +7,7 @@ import { verifyAll } from '#journal/public.ts';
 import { record } from '#journal/record.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
-import { allFictitious } from '#kit/ui/fictitious-name.tsx';
+import { fictitiousKey } from '#kit/ui/fictitious-name.tsx';
 import { findAnswer } from '#label/candidature/dossier/draft.queries.ts';
 import { filingWords } from '#label/candidature/filing/messages.ts';
 import { readPlan } from '#label/candidature/plan/queries.ts';
@@ -233,7 +233,7 @@ story('the story starts in the table, and one button leads from each result to t
   assert.doesNotMatch(textsOf(talk, '#diapositive-plan-funders').join(), /120\sk€/);
   (await who.get(storyPath)).shows(recap([3_300_000_00, 900_000_00, 3_300_000_00]));
   const supporters = assertShows(await press(who, talk), 'support', applicationPath);
-  supporters.shows('Nivosphère', allFictitious);
+  supporters.shows('Nivosphère', fictitiousKey);
   const vote = assertShows(await press(who, supporters), 'vote', '/conseil/deliberations/');
   assert.equal(planSums(await readPlan(world.ctx, applicationId)).secured.amount, 2_520_000_00);
   const question = await press(who, vote);

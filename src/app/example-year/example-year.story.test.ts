@@ -101,6 +101,29 @@ async function assertTasksOpen(world: World): Promise<void> {
   for (const { root, path } of inboxes) assert.ok(root.querySelector('[data-inbox="verdict"]'), path);
 }
 
+/** 10 of the 94 companies and 12 of the 162 organisations are invented. */
+async function assertToldApart(world: World): Promise<void> {
+  const lead = await world.enter('mandate/territory-lead');
+  const application = '/candidatures/digital-grenoble-repetition';
+  const dossier = `${application}/dossier/lecture`;
+  const report = '/rapports-annuels/2026';
+  const expected = [
+    ['/acteurs', /150 organisations, plus 12 fiches fictives/],
+    ['/en/acteurs/paysage', /150 organisations, from hardware to applications, plus 12 fictitious profiles/],
+    ['/acteurs/tableau', /84 dans le territoire.{0,50}, plus 10 fiches fictives/],
+    ['/territoire', /mêmes 8 entreprises, sur les 10 fictives/],
+    [dossier, /Grenoble, avec 21 entreprises.*45 % des entreprises en activité \(84\)/],
+    [report, /Entreprises ?\d* ?84 ?dont .{0,40}, plus 10 fiches fictives/],
+  ] as const;
+  for (const [path, figure] of expected)
+    assert.match((await lead.get(path)).text.replace(/\s+/g, ' '), figure);
+  for (const path of [application, dossier, report, '/programme']) {
+    const { root } = await lead.get(path);
+    assert.equal(root.querySelectorAll('.fictitious-key').length, 1, path);
+    assert.ok(root.querySelectorAll('main i').length >= 9, path);
+  }
+}
+
 async function assertPublicPages(world: World): Promise<void> {
   const visitor = world.visitor();
   const raising = await visitor.get('/en/acteurs?q=robotics&need=investors');
@@ -152,6 +175,7 @@ story(
     await assertTeamsYear(world);
     await assertTasksOpen(world);
     await assertPublicPages(world);
+    await assertToldApart(world);
     await assertLabelsLeave(world);
     assert.partialDeepStrictEqual((await verifyAll(world.ctx)).records, { intact: true, faults: [] });
   },

@@ -68,7 +68,7 @@ export function ChampionCard({
       <div class="logo-row">
         <Logo name={name} logo={logo} />
         <div>
-          <h3>
+          <h3 data-state={champion.fictitious ? 'fictitious' : undefined}>
             {archived ? (
               name
             ) : (
@@ -147,11 +147,7 @@ function CardTags({
           {w.isNew}
         </li>
       )}
-      {champion.fictitious && (
-        <li class="tag" data-state="fictitious">
-          {w.fictitious}
-        </li>
-      )}
+      {champion.fictitious && <li class="visually-hidden">{w.fictitious}</li>}
       {sectorsOf(actor).map(({ code, name }) => (
         <li key={code} class="tag">
           <Marked text={name[lang]} query={query} />

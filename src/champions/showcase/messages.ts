@@ -40,10 +40,8 @@ export const showcaseWords = {
   yearOnYear: { fr: 'sur un an', en: 'year on year' },
   fictitious: { fr: 'Entreprise fictive', en: 'Fictitious company' },
   someFictitious: {
-    fr: (count: number, all: number) =>
-      `${count === all ? 'Ces entreprises sont fictives' : 'Certaines de ces entreprises sont fictives'}. Leurs chiffres sont inventés et comptent dans les totaux.`,
-    en: (count: number, all: number) =>
-      `${count === all ? 'These' : 'Some of these'} companies are fictitious. Their figures are made up and count in the totals.`,
+    fr: 'Les entreprises en italique sont fictives. Leurs chiffres sont inventés et comptent dans les totaux.',
+    en: 'Companies in italics are fictitious. Their figures are made up and count in the totals.',
   },
   trends: { fr: 'Croissance et financement', en: 'Growth and funding' },
   coverage: {

@@ -125,7 +125,9 @@ export async function showShowcase(
     body: (
       <>
         <Hero view={view} cohorts={cohorts} />
-        <FictitiousNotice view={view} />
+        {view.showcase.champions.some((one) => one.fictitious) && (
+          <p class="showcase-fictitious">{w.someFictitious}</p>
+        )}
         <section class="stack showcase-list" aria-labelledby="entreprises">
           <div class="row">
             <h2 id="entreprises">{w.list}</h2>
@@ -256,16 +258,6 @@ function Hero({
       )}
       <CohortTotals lang={lang} cohort={cohort} showcase={showcase} />
     </header>
-  );
-}
-
-function FictitiousNotice({ view: { visit, showcase } }: { view: View }): VNode | null {
-  const count = showcase.champions.filter((one) => one.fictitious).length;
-  if (count === 0) return null;
-  return (
-    <p class="showcase-fictitious">
-      {showcaseWords.someFictitious[visit.lang](count, showcase.champions.length)}
-    </p>
   );
 }
 

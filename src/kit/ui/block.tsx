@@ -7,9 +7,8 @@ import { timelineScale, yearsOf } from '../blocks/charts.ts';
 import { dotsOf, dotsText } from '../blocks/dots.ts';
 import { cellText, itemText, periodText } from '../blocks/text.ts';
 import { valueText } from '../blocks/value.ts';
-import { areAllFictitious } from '../formats/fictitious.ts';
 import { DataTable } from './data-table.tsx';
-import { allFictitious, listedName } from './fictitious-name.tsx';
+import { FictitiousKey, listedName } from './fictitious-name.tsx';
 
 interface DrawingProps<Content = BlockContent> {
   readonly block: Content & { readonly title?: string };
@@ -290,7 +289,6 @@ function Table({ block: { head, rows, title = '' }, lang }: PropsOf<'table'>): V
 function Profiles(props: PropsOf<'profiles'>): VNode {
   const { block, lang, imageAddress } = props;
   const List = block.isRanked ? 'ol' : 'ul';
-  const isInvented = areAllFictitious(block.items.map(({ name }) => name));
   const list = (
     <List class="block-profiles">
       {block.items.map(
@@ -311,7 +309,7 @@ function Profiles(props: PropsOf<'profiles'>): VNode {
             )}
             <div>
               <p>
-                <strong>{linked(listedName(name, isInvented), path, props)}</strong>{' '}
+                <strong>{linked(listedName(name), path, props)}</strong>{' '}
                 {badge && <span class="block-badge">{badge}</span>}
               </p>{' '}
               {detail && <p class="block-detail">{detail}</p>} {text && <p lang={textLang}>{text}</p>}{' '}
@@ -335,7 +333,7 @@ function Profiles(props: PropsOf<'profiles'>): VNode {
   return (
     <>
       {list}
-      {isInvented && <small class="muted">{allFictitious[lang]}</small>}
+      <FictitiousKey names={block.items.map(({ name }) => name)} lang={lang} />
     </>
   );
 }

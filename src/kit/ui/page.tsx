@@ -12,6 +12,7 @@ import { drawnVersion, isAnnounced } from '../http/stream.ts';
 import { withTermsExplained } from '../http/terms.ts';
 import { frenchSpaces, wholeArticles } from '../http/typography.ts';
 import type { Visit } from '../http/visit.ts';
+import { withOneFictitiousKey } from './fictitious-name.tsx';
 import {
   hasConfirmation,
   withConfirmationFocused,
@@ -82,7 +83,7 @@ export function page(visit: Visit, given: PageOptions): Response {
   const drawn = withIndexingRule(markupOf(visit, options, confirmation), visit, options.listedAt);
   const markup = options.frame === 'hall' ? drawn : withTermsExplained(drawn, visit.lang);
   const spaced = visit.lang === 'fr' ? frenchSpaces(markup) : withFrenchMarked(visit, markup);
-  const response = new Response(`<!doctype html>${wholeArticles(spaced)}`, {
+  const response = new Response(`<!doctype html>${wholeArticles(withOneFictitiousKey(spaced))}`, {
     status: options.status ?? 200,
     headers: {
       'content-type': 'text/html; charset=utf-8',

@@ -2,6 +2,7 @@ import type { Lang, Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatNumber, formatShare } from '#kit/base/numbers.ts';
 import { releaseSum, sumOf } from '#kit/base/secrecy.ts';
+import { plusFictitious } from '#kit/formats/fictitious.ts';
 import {
   ageDetail,
   ageText,
@@ -27,7 +28,7 @@ export function companyPerimeter({ perimeter }: YearData['register']): Said {
 
 /** For last year's column, a directory that is mostly undated cannot tell which companies existed. */
 export function companyMeasures({ register, today, year }: YearData, isLastYear: boolean): Measure[] {
-  const { total, dated, created, terms, sectors, stages, withDomain, leftOut, withoutTown } =
+  const { total, dated, created, terms, sectors, stages, withDomain, leftOut, withoutTown, fictitious } =
     register.companies;
   const isMostlyUndated = dated * 2 < total;
   if (total === 0 || (isLastYear && isMostlyUndated)) return [];
@@ -60,11 +61,11 @@ export function companyMeasures({ register, today, year }: YearData, isLastYear:
   const remark = leftOut.length > 0 && !isLastYear ? others : undefined;
   const isCreatedKnown = created > 0 || dated === total;
   const datedShare = both((lang) => w.datedShare[lang](w.outOf[lang](dated, total)));
+  const basis = both((lang) =>
+    plusFictitious(withoutTown > 0 ? territoryWords.withoutTown[lang](withoutTown) : '', fictitious, lang),
+  );
   return [
-    {
-      ...measure('companies', figure(total)),
-      basis: withoutTown > 0 ? both((lang) => territoryWords.withoutTown[lang](withoutTown)) : undefined,
-    },
+    { ...measure('companies', figure(total - fictitious)), basis: basis.fr ? basis : undefined },
     {
       ...measure('created', figure(isCreatedKnown ? created : null)),
       basis: isCreatedKnown && dated < total ? datedShare : undefined,

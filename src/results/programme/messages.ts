@@ -25,7 +25,6 @@ export const programmeWords = {
     en: (count: number, held: number) =>
       `${counted(count, 'en', 'territory', 'territories')} on the map, ${held} with a label in force`,
   },
-  allFictitious: { fr: 'Ces territoires sont fictifs.', en: 'These territories are fictitious.' },
   paidFictitious: { fr: 'Aides versées (fictives)', en: 'Awards paid (fictitious)' },
 
   newlyListed: {

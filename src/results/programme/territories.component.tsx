@@ -1,9 +1,9 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { areAllFictitious, withoutFictitiousMark } from '#kit/formats/fictitious.ts';
+import { isFictitiousName, withoutFictitiousMark } from '#kit/formats/fictitious.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
-import { listedName } from '#kit/ui/fictitious-name.tsx';
+import { FictitiousKey, listedName } from '#kit/ui/fictitious-name.tsx';
 import { paged } from '#kit/ui/paged.tsx';
 import { FranceMap } from '#network/parts.tsx';
 import { outlinesCredit } from '#register/public.ts';
@@ -40,17 +40,13 @@ function labelsText({ state, since }: LabelStatus, years: readonly string[], lan
   return state === 'held' ? text : `${text} (${resultWords.labelStates[lang][state]})`;
 }
 
-function isInvented({ territories }: ProgrammeResults): boolean {
-  return areAllFictitious(territories.map(({ name }) => name.fr));
-}
-
-function TerritoryName({ visit, results, row }: Props & { readonly row: TerritoryRow }): VNode {
+function TerritoryName({ visit, row }: { readonly visit: Visit; readonly row: TerritoryRow }): VNode {
   const { lang } = visit;
   const { key, name, label, href, labelYears = [] } = row;
   return (
     <>
       <RecordLink visit={visit} href={href}>
-        {listedName(name[lang], isInvented(results))}
+        {listedName(name[lang])}
       </RecordLink>{' '}
       {key !== '' && (
         <small>{label ? labelsText(label, labelYears, lang) : programmeWords.noLabel[lang]}</small>
@@ -85,7 +81,7 @@ function TerritoryTable({ visit, results, rows }: Props & { readonly rows: reado
         rows={[...rows, ...elsewhere]}
         {...(total.figures.length > 0 && { total })}
         columns={[
-          { head: w.territory, cell: (row) => <TerritoryName visit={visit} results={results} row={row} /> },
+          { head: w.territory, cell: (row) => <TerritoryName visit={visit} row={row} /> },
           ...columns,
         ]}
       />
@@ -133,7 +129,7 @@ function Comparison({ visit, results }: Props): VNode {
   return (
     <div class="stack" data-gap="small">
       <h2 id="territoires">{w.territories}</h2>
-      {isInvented(results) && <small class="muted">{programmeWords.allFictitious[lang]}</small>}
+      <FictitiousKey names={rows.map(({ name }) => name[lang])} lang={lang} />
       <ul class="result-places">
         <li aria-hidden="true">
           <div>{w.territory}</div>
@@ -146,7 +142,7 @@ function Comparison({ visit, results }: Props): VNode {
           .map((one) => (
             <li key={one.row.key}>
               <div>
-                <TerritoryName visit={visit} results={results} row={one.row} />
+                <TerritoryName visit={visit} row={one.row} />
               </div>
               {measures.map((key) => (
                 <ComparedBar key={key} lang={lang} name={names[key]} compared={one[key]} />
@@ -176,17 +172,18 @@ export function TerritoryMap({ visit: { lang }, results: { network } }: Props): 
   const placed = network.territories.filter((one) => one.departments.length > 0);
   if (placed.length === 0) return null;
   const held = placed.filter(({ label }) => label && isInForce(labelStatus(label)));
-  const isSaidOnce = areAllFictitious(network.territories.map(({ name }) => name[lang]));
+  const names = network.territories.map(({ name }) => name[lang]);
+  const isSaidOnce = names.every(isFictitiousName);
   const territories = network.territories.map((one) =>
     isSaidOnce ? { ...one, name: { ...one.name, [lang]: withoutFictitiousMark(one.name[lang]) } } : one,
   );
   return (
-    <div class="result-map panel">
+    <div class="result-map panel" data-fictitious={isSaidOnce || undefined}>
       <FranceMap lang={lang} network={{ ...network, territories }} />
       <p>
         <a href="#territoires">{programmeWords.onMap[lang](placed.length, held.length)}</a>
       </p>
-      {isSaidOnce && <p>{programmeWords.allFictitious[lang]}</p>}
+      {isSaidOnce && <FictitiousKey names={names} lang={lang} />}
       <small lang="fr">{outlinesCredit}</small>
     </div>
   );

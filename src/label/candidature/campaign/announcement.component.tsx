@@ -4,10 +4,9 @@ import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { slugKey } from '#kit/base/slug-of.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { areAllFictitious } from '#kit/formats/fictitious.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { CopyLink } from '#kit/ui/copy-link.tsx';
-import { allFictitious, listedName } from '#kit/ui/fictitious-name.tsx';
+import { FictitiousKey, listedName } from '#kit/ui/fictitious-name.tsx';
 import { FigureRow } from '#kit/ui/record/figure-row.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { Logo } from '#register/parts.tsx';
@@ -224,11 +223,12 @@ function Champions({ visit: { lang, href }, shown }: Props): VNode | null {
           <li key={label}>
             <Logo name={label} logo={block.logos?.[rank]} size="medium" />
             <p>
-              <strong>{label}</strong> <small>{text}</small> <span>{note}</span>
+              <strong>{listedName(label)}</strong> <small>{text}</small> <span>{note}</span>
             </p>
           </li>
         ))}
       </ul>
+      <FictitiousKey names={block[lang].items.map(({ label }) => label)} lang={lang} />
       <p>
         <a href={href(shown.championsPath)}>{campaignWords.allChampions[lang]}</a>
       </p>
@@ -239,7 +239,6 @@ function Champions({ visit: { lang, href }, shown }: Props): VNode | null {
 function Supporters({ visit: { lang, href }, shown }: Props): VNode | null {
   const { supporters, supporterCount, personalCount } = shown;
   if (supporterCount + personalCount === 0) return null;
-  const isInvented = areAllFictitious(supporters.map(({ name }) => name));
   return (
     <section aria-labelledby="soutiens">
       <h2 id="soutiens">{campaignWords.supporters[lang]}</h2>
@@ -248,16 +247,12 @@ function Supporters({ visit: { lang, href }, shown }: Props): VNode | null {
           {supporters.map(({ name, path, logo }) => (
             <li key={name}>
               <Logo name={name} logo={logo} size="medium" />
-              {path ? (
-                <a href={href(path)}>{listedName(name, isInvented)}</a>
-              ) : (
-                <span>{listedName(name, isInvented)}</span>
-              )}
+              {path ? <a href={href(path)}>{listedName(name)}</a> : <span>{listedName(name)}</span>}
             </li>
           ))}
         </ul>
       )}
-      {isInvented && <small class="muted">{allFictitious[lang]}</small>}
+      <FictitiousKey names={supporters.map(({ name }) => name)} lang={lang} />
       {supporterCount > 0 && (
         <p class="answer-note">
           {letterWords.supportedBy[lang](supporterCount, supporterCount - supporters.length)}

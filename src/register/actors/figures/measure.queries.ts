@@ -3,6 +3,7 @@ import { requireRoom } from '#kit/base/memory-room.ts';
 import { recentResults } from '#kit/base/recent-results.ts';
 import { keepAlive } from '#kit/cache/in-use.ts';
 import { differenceOf } from '#kit/cache/sorted-rows.ts';
+import { isFictitiousName, realOrAll } from '#kit/formats/fictitious.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
 import { type ListedRow, listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
@@ -35,6 +36,7 @@ function measuredActor(row: ListedRow, years: readonly YearFigures[]): MeasuredA
   return {
     id,
     slug,
+    isFictitious: isFictitiousName(row.name),
     // The two count alike, so a change from one to the other adds nothing up again.
     kind: kind === 'startup' ? 'sme' : kind,
     communeCode,
@@ -97,6 +99,9 @@ export async function measuredActors(reader: Reader, filters: ActorFilters = eve
 }
 
 export interface DirectoryMeasure extends TerritoryMeasure<MeasuredActor> {
+  /** The companies that a headline figure counts, and how many fictitious ones it leaves out. */
+  readonly real: readonly MeasuredLine<MeasuredActor>[];
+  readonly fictitious: number;
   readonly perimeter: CountedPerimeter;
   readonly day: string;
 }
@@ -124,11 +129,11 @@ export async function measureTerritory(
     measuredActors(ctx, options.filters),
     options.perimeter ?? countedPerimeter(ctx),
   ]);
-  const measured = measuresOf(actors)(`${day} ${perimeter.codes}`, () => ({
-    ...measureActors(actors, perimeter, day),
-    perimeter,
-    day,
-  }));
+  const measured = measuresOf(actors)(`${day} ${perimeter.codes}`, () => {
+    const whole = measureActors(actors, perimeter, day);
+    const real = realOrAll(whole.companies, (one) => one.organisation.isFictitious);
+    return { ...whole, real, fictitious: whole.companies.length - real.length, perimeter, day };
+  });
   keepAlive(measured, actors);
   return measured;
 }

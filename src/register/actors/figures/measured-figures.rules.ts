@@ -21,6 +21,7 @@ export type MeasuredFigures = Pick<Measurable<SourcedHeadcount>, 'headcounts' | 
 export interface MeasuredActor extends Measurable<SourcedHeadcount> {
   readonly id: string;
   readonly slug: string;
+  readonly isFictitious: boolean;
   readonly years: readonly YearFigures[];
 }
 

@@ -1,3 +1,5 @@
+import { memoize } from '#kit/base/memoize.ts';
+import { isFictitiousName, realOrAll } from '#kit/formats/fictitious.ts';
 import { type ListedRow, listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { type ActorFilters, countFilters } from '../model/filters.rules.ts';
@@ -13,4 +15,13 @@ export async function passingRows(ctx: Reader, filters: ActorFilters): Promise<r
   const { total, ranks } = await matchedActors(ctx, filters);
   const wanted = new Set(ranks('name', new Map(), 0, total));
   return rows.filter((row) => wanted.has(row.rank));
+}
+
+const fictitiousIn = memoize(
+  (rows: readonly ListedRow[]) => rows.length - realOrAll(rows, ({ name }) => isFictitiousName(name)).length,
+);
+
+/** How many of the actors that answer the filters a headline figure leaves out. */
+export async function countFictitious(ctx: Reader, filters: ActorFilters): Promise<number> {
+  return fictitiousIn(await listedRows(ctx)) === 0 ? 0 : fictitiousIn(await passingRows(ctx, filters));
 }

@@ -145,7 +145,7 @@ story('an act of the register is seen by the next search, counts and suggestions
   assert.equal(cardsOf(after).length, 1);
   assert.equal((await suggested(world, 'zygom')).suggestions.length, 1);
   const all = await world.visitor().get('/acteurs');
-  assert.match(all.root.querySelector('.results-count')?.text ?? '', /^160/);
+  assert.match(all.root.querySelector('.results-count')?.text ?? '', /^150 organisations, plus 10\s/);
 });
 
 story('what is being typed is answered with kind, place and the name that was found', async (world) => {

@@ -1,10 +1,12 @@
 // The three figures that open the territory's page and the team's home.
+
 import { isSingular } from '#kit/base/grammar.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatShortAmount } from '#kit/base/money.ts';
 import { formatNumber, formatShare, roundedPercent } from '#kit/base/numbers.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { plusFictitious } from '#kit/formats/fictitious.ts';
 import { ageText } from '#register/actors/figures/latest.rules.ts';
 import { type DirectoryMeasure, measureTerritory } from '#register/actors/figures/measure.queries.ts';
 import { territoryWords } from '#register/actors/figures/territory-definitions.rules.ts';
@@ -42,7 +44,7 @@ export interface CaseFigure {
 export async function caseFigures(ctx: Ctx, lang: Lang): Promise<CaseFigure[]> {
   const w = inLang({ ...territoryWords, ...caseWords }, lang);
   const measured = await measureTerritory(ctx, civilDay(ctx.now()));
-  const count = measured.companies.length;
+  const count = measured.real.length;
   if (count === 0) return [];
   const year = Number(measured.day.slice(0, 4));
   const totals = (await keyTotals(ctx, localActors, year)).filter((one) => one.isHeadline);
@@ -52,7 +54,7 @@ export async function caseFigures(ctx: Ctx, lang: Lang): Promise<CaseFigure[]> {
     label: isSingular(count, lang) ? w.company : w.companies,
     year,
     coverage: measured.perimeter.codes.length > 0 ? w.inTerritory : w.inDirectory,
-    caveat: null,
+    caveat: plusFictitious('', measured.fictitious, lang) || null,
     note: noteOf(measured, lang, w.companiesDefinition),
     path: countedCompaniesPath,
   };

@@ -160,7 +160,7 @@ async function figuresBlock(ctx: Ctx, measured: DirectoryMeasure): Promise<Direc
 
 async function mapBlock(ctx: Ctx, measured: DirectoryMeasure): Promise<DirectoryBlock | null> {
   const counts = new Map<string, number>();
-  const towns = measured.companies.flatMap((one) => one.organisation.communeCode ?? []);
+  const towns = measured.real.flatMap((one) => one.organisation.communeCode ?? []);
   for (const code of towns) countIn(counts, code);
   const picture = await mapPicture(
     ctx,
@@ -169,7 +169,7 @@ async function mapBlock(ctx: Ctx, measured: DirectoryMeasure): Promise<Directory
     'perimeter',
   );
   if (!picture) return null;
-  const all = measured.companies.length;
+  const all = measured.real.length;
   const listed = picture.towns.slice(0, townsMax);
   const others = listed.reduce((rest, town) => rest - town.count, towns.length);
   const texts = (lang: Lang): OwnTexts => {
@@ -188,7 +188,8 @@ async function mapBlock(ctx: Ctx, measured: DirectoryMeasure): Promise<Directory
       definition: `${territoryWords.companiesDefinition[lang]} ${coverage}`,
     };
   };
-  const block = blockOf('map', measured, [], texts, blockWords.activeOnly);
+  const population = measured.fictitious > 0 ? blockWords.realOnly : blockWords.activeOnly;
+  const block = blockOf('map', measured, [], texts, population);
   return block && { ...block, svg: picture.svg, credit: picture.credit };
 }
 

@@ -18,6 +18,7 @@ export const blockWords = {
     en: 'organisations of every type, including closed ones',
   },
   activeOnly: { fr: 'entreprises en activité', en: 'active companies' },
+  realOnly: { fr: 'entreprises réelles en activité', en: 'real, active companies' },
   townsNote: { fr: 'd’implantation', en: 'where they are based' },
   onMap: {
     fr: (shown: string, all: string) =>

@@ -4,6 +4,7 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { countedApart } from '#kit/formats/fictitious.ts';
 import { targetInPlace } from '#kit/http/embeds.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -31,6 +32,7 @@ import { languageHint } from '#register/actors/search/language-hint.component.ts
 import { type ActorCards, type ActorList, pageSize } from '#register/actors/search/list.queries.ts';
 import { PartialMatches } from '#register/actors/search/matches.component.tsx';
 import { matchWords } from '#register/actors/search/messages.ts';
+import { countFictitious } from '#register/actors/search/passing-rows.queries.ts';
 import { type FilterNotice, ignoredNotices } from '#register/actors/search/read-filters.rules.ts';
 import { isJoiningPublic } from '#register/community/companies/settings.queries.ts';
 import { joiningPath } from '#register/community/companies/settings.rules.ts';
@@ -80,25 +82,10 @@ async function readDirectory(visit: Visit, findCohorts: FindCohorts): Promise<Sh
   const outside = { year, count: await countOutsideYear(ctx, filters, year) };
   const hint = list.counts.total === 0 && !partial ? await languageHint(visit, filters.q) : null;
   const notices = [...asked.notices, ...ignoredNotices(ignored)];
-  const results = (
-    <Results
-      {...{
-        visit,
-        request,
-        list,
-        typed,
-        partial,
-        undecided,
-        logos,
-        badges,
-        marks,
-        outside,
-        hint,
-        notices,
-        reachable,
-      }}
-    />
-  );
+  const fictitious = await countFictitious(ctx, filters);
+  const cards = { logos, badges, marks, reachable };
+  const shown = { visit, request, list, typed, partial, undecided, outside, fictitious, hint, notices };
+  const results = <Results {...shown} {...cards} />;
   return { visit, request, list, results };
 }
 
@@ -193,6 +180,7 @@ type ResultsProps = Shown & {
   badges: ReadonlyMap<string, number>;
   /** Those of the results that were closed before this year, or founded after it. */
   outside: { year: number; count: number };
+  fictitious: number;
   hint: VNode | null;
   notices: readonly FilterNotice[];
   /** The slugs of those that can be asked for an introduction. */
@@ -261,9 +249,9 @@ function WordsOnlyLink({ visit, typed: { filters } }: ResultsProps): VNode {
   );
 }
 
-function countText({ visit: { lang }, list: { counts }, partial }: ResultsProps): string {
+function countText({ visit: { lang }, list: { counts }, partial, fictitious }: ResultsProps): string {
   if (counts.total === 0 && partial) return matchWords.noFull[lang];
-  return listWords.countLabel[lang](counts.total, formatNumber(counts.total, lang));
+  return countedApart(listWords.countLabel[lang], counts.total, fictitious, lang);
 }
 
 /** What a screen reader says after the page's title. */
@@ -288,7 +276,7 @@ function Results(props: ResultsProps) {
   return (
     <section class="stack" id="resultats" aria-labelledby="results-count">
       <div class="view-head">
-        <h2 class="results-count" id="results-count">
+        <h2 class="results-count" id="results-count" data-long={props.fictitious > 0 || undefined}>
           {countText(props)}
           {pages > 1 && (
             <span class="visually-hidden">

@@ -3,6 +3,7 @@ import { parse } from 'csv-parse/sync';
 import { roundKinds } from '#register/actors/figures/data/fact.rules.ts';
 import { readFilters } from '#register/actors/search/read-filters.rules.ts';
 import { actorBatches, chooseActors } from '#register/observatory/open-data/batches.queries.ts';
+import { listedTotal } from '../../../../test/harness/actor-steps.ts';
 import type { SeenPage } from '../../../../test/harness/visitor.ts';
 import { onEmpty, story, type World } from '../../../../test/harness/world.ts';
 
@@ -12,7 +13,7 @@ function cardsOf(page: SeenPage): string[] {
 }
 
 function countOf(page: SeenPage): number {
-  return Number(/\d+/.exec(page.root.querySelector('.results-count')?.text ?? '')?.[0]);
+  return listedTotal(page.root.querySelector('.results-count')?.text);
 }
 
 /** The numbers of one facet, by label. */
@@ -40,6 +41,7 @@ story('a citizen types « energie » without its accent and finds who works on e
   const address = new URLSearchParams({ q: 'energie' });
   const found = await visitor.get(`/acteurs?${address}`);
   assert.ok(cardsOf(found).includes('H3C-Énergies'));
+  found.shows('20 organisations, plus 2 fiches fictives');
   assert.equal(countOf(await visitor.get('/acteurs?q=ÉNERGIE')), countOf(found));
   assert.equal(countOf(await visitor.get('/acteurs?q=énergie')), countOf(found));
   assert.match(found.text, /Retirer le filtre « energie »/);

@@ -1,8 +1,8 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { formatNumber } from '#kit/base/numbers.ts';
 import { may } from '#kit/context/viewer.ts';
 import { csvChunks, inBatches } from '#kit/formats/csv-stream.ts';
+import { countedApart } from '#kit/formats/fictitious.ts';
 import { download, redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import { streamOf } from '#kit/http/stream-of.ts';
@@ -23,6 +23,7 @@ import { filtersInWords } from '#register/actors/search/directory-search.queries
 import { EmptyList, ListNotices } from '#register/actors/search/filters.component.tsx';
 import { readLooking } from '#register/actors/search/filters.queries.ts';
 import { languageHint } from '#register/actors/search/language-hint.component.tsx';
+import { countFictitious } from '#register/actors/search/passing-rows.queries.ts';
 import type { Drawing, Href } from '#register/observatory/charts/drawing.component.tsx';
 import { creditLines, PictureBody, PictureFoot } from '#register/observatory/charts/frame.component.tsx';
 import { drawGraph } from '#register/observatory/charts/graph.page.tsx';
@@ -53,10 +54,8 @@ export function showPicture(picture: Exclude<View, 'list'>): Screen {
     const { request, counts, notices } = await readLooking(ctx, visit.url.searchParams, filtersInWords);
     const { filters } = request;
     const drawing = await draw[picture](visit, filters, visit.href);
-    const said = (countFilters(filters) > 0 ? w.shown : w.all)(
-      counts.total,
-      formatNumber(counts.total, lang),
-    );
+    const fictitious = await countFictitious(ctx, filters);
+    const said = countedApart(countFilters(filters) > 0 ? w.shown : w.all, counts.total, fictitious, lang);
     const isCountInTitle = picture === 'landscape' && countFilters(filters) === 0;
     return viewPage(visit, {
       ...{ view: picture, request, counts, extra: drawing.extra },
@@ -171,7 +170,8 @@ export const showFrame: Screen = async (visit) => {
   const drawing = await draw[picture](visit, filters, visit.href);
   const said = filtersSaid(filters, lang, namesIn(counts.facets), counts.own);
   const lines = creditLines(visit, await registerDate(visit.ctx), drawing.credits);
-  const count = (said === '' ? w.all : w.shown)(counts.total, formatNumber(counts.total, lang));
+  const fictitious = await countFictitious(visit.ctx, filters);
+  const count = countedApart(said === '' ? w.all : w.shown, counts.total, fictitious, lang);
   return page(visit, {
     title: drawing.title,
     description: drawing.lead,

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { parse } from 'csv-parse/sync';
 import { nobody } from '#kit/context/viewer.ts';
 import { importContours } from '#register/observatory/settings/contours.actions.ts';
-import { saveForm } from '../../../../test/harness/actor-steps.ts';
+import { listedTotal, saveForm } from '../../../../test/harness/actor-steps.ts';
 import type { SeenPage } from '../../../../test/harness/visitor.ts';
 import { onEmpty, onPeople, story, storyWithData, type World } from '../../../../test/harness/world.ts';
 import { xpathValues } from '../../../../test/harness/xml-validator.ts';
@@ -23,11 +23,7 @@ async function rows(world: World, path: string): Promise<Record<string, string>[
 }
 
 const countOf = (page: SeenPage) =>
-  Number(
-    /\d+/.exec(
-      (page.root.querySelector('.results-count') ?? page.root.querySelector('.view-head'))?.text ?? '',
-    )?.[0],
-  );
+  listedTotal((page.root.querySelector('.results-count') ?? page.root.querySelector('.view-head'))?.text);
 const sum = (values: readonly (string | undefined)[]) =>
   values.reduce((total, one) => total + Number(one), 0);
 

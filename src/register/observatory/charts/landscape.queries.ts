@@ -12,7 +12,7 @@ import { facetLabel } from '#register/actors/model/facet-label.rules.ts';
 import type { ActorFilters } from '#register/actors/model/filters.rules.ts';
 import { isOwnSector } from '#register/actors/model/subdomain.rules.ts';
 import { figuresByRank, sortableFigures } from '#register/actors/search/figure-filters.queries.ts';
-import { passingRows } from '#register/actors/search/passing-rows.queries.ts';
+import { countFictitious, passingRows } from '#register/actors/search/passing-rows.queries.ts';
 import { readObservatory } from '../dashboards/observatory/queries.ts';
 import { leadingCount } from '../dashboards/observatory/rules.ts';
 import { keptSectors } from '../findings/queries.ts';
@@ -27,6 +27,7 @@ export interface LandscapeEntry extends ActorName {
 
 export interface Landscape {
   readonly total: number;
+  readonly fictitious: number;
   readonly hasClosed: boolean;
   /** A box keeps only the rows that a drawing could name. */
   readonly bands: readonly Band<LandscapeEntry>[];
@@ -104,6 +105,7 @@ const keptLandscape = keptByArguments(
     const hasLarge = bands.some((band) => band.boxes.some((box) => box.rows[0]?.isLarge));
     return {
       total: rows.length,
+      fictitious: await countFictitious(ctx, filters),
       hasClosed: rows.some((row) => isClosedOn(row.activeUntil, day)),
       bands,
       large: hasLarge ? (champions.length > 0 ? 'champions' : 'funded') : null,

@@ -3,6 +3,7 @@ import { inLang, type Said, untranslated } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { plusFictitious } from '#kit/formats/fictitious.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { activeIn, createdIn, isCountUnknown } from '#register/actors/actors/active-years.rules.ts';
@@ -42,7 +43,8 @@ export function TerritoryCards({ visit, board }: Props): VNode {
         {w.notTerritory} <a href={visit.href(picturePaths.dashboard)}>{w.seeTerritory}</a>
       </p>
     );
-  const { companies, withoutTown, perimeter } = board.measured;
+  const { real, fictitious, withoutTown, perimeter } = board.measured;
+  const coverage = plusFictitious(withoutTown > 0 ? w.withoutTown(withoutTown) : '', fictitious, visit.lang);
   const indicators = board.indicators.filter((one) => isKeyFigure(board, one));
   return (
     <section class="stack" aria-labelledby="key-figures">
@@ -53,9 +55,9 @@ export function TerritoryCards({ visit, board }: Props): VNode {
         <OwnCard
           {...{ visit, board }}
           label={w.companies}
-          value={formatNumber(companies.length, visit.lang)}
+          value={formatNumber(real.length, visit.lang)}
           unit={perimeter.codes.length > 0 ? w.inTerritory : w.inDirectory}
-          coverage={withoutTown > 0 ? w.withoutTown(withoutTown) : null}
+          coverage={coverage || null}
           definition={w.companiesDefinition}
           path={addressWith(countedCompaniesPath, board.asked, board.extra)}
         />

@@ -2,6 +2,7 @@ import { MethodLink } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { plusFictitious } from '#kit/formats/fictitious.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
@@ -35,17 +36,17 @@ export async function showCompanies(visit: Visit, board: Board): Promise<Respons
     filters: withoutLocal(board.filters),
     ...(codes.length > 0 && { perimeter: perimeterOf(codes) }),
   });
-  const { companies, withoutTown, perimeter } = measured;
+  const { companies, real, fictitious, withoutTown, perimeter } = measured;
   const indicator = found(board.indicators.find((one) => one.type === 'headcount'));
   const jobs = jobsTotal(measured, indicator, Number(day.slice(0, 4)));
   const lines = await namedLines(ctx, companyLines(measured));
-  const count = [w.companyCount(companies.length), withoutTown > 0 && w.withoutTown(withoutTown)];
+  const count = [w.companyCount(real.length), withoutTown > 0 && w.withoutTown(withoutTown)];
   return page(visit, {
     title: w.companiesOn(formatPartialDate(day, lang)),
     crumbs: [...directoryCrumbs(lang), { path: picturePaths.dashboard, label: lookingWords.dashboard[lang] }],
     heading: {
       kicker: behindWords.kicker[lang],
-      lead: `${count.filter(Boolean).join(', ')}.`,
+      lead: `${plusFictitious(count.filter(Boolean).join(', '), fictitious, lang)}.`,
       details: <p>{w.perimeter(perimeterName(perimeter)[lang])}</p>,
     },
     body: (

@@ -5,6 +5,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { memoizedMarkup } from '#kit/cache/memoized-markup.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { countedApart } from '#kit/formats/fictitious.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fold } from '#kit/ui/fold.tsx';
@@ -16,6 +17,7 @@ import { type ActorFilters, addressOf } from '#register/actors/model/filters.rul
 import { type Indicator, periodSaid } from '#register/actors/model/indicator.rules.ts';
 import { addressWith, picturePaths } from '#register/actors/model/pictures.rules.ts';
 import { PillMenu } from '#register/actors/search/filters.component.tsx';
+import { countFictitious } from '#register/actors/search/passing-rows.queries.ts';
 import { type Drawing, type Href, PictureKey } from '../charts/drawing.component.tsx';
 import { PictureBody } from '../charts/frame.component.tsx';
 import { lookingWords } from '../charts/messages.ts';
@@ -352,6 +354,7 @@ export async function drawDashboard(visit: Visit, filters: ActorFilters, href: H
   const isFile = visit.path.endsWith('.svg');
   const chartKey = isFile ? visit.url.searchParams.get(chartParameter) : null;
   const yearCards = <DashboardCards visit={visit} board={board} />;
+  const say = (count: number, text: string): string => w.inPerimeter(count, text, board.perimeter.name[lang]);
   return {
     title: lookingWords.dashboardTitle[lang],
     lead: lookingWords.dashboardLead[lang],
@@ -370,11 +373,7 @@ export async function drawDashboard(visit: Visit, filters: ActorFilters, href: H
         <DashboardForm visit={visit} board={board} years={yearsOfBoard(board, today)} views={views} />
       </PillMenu>
     ),
-    said: w.inPerimeter(
-      board.numbers.total,
-      formatNumber(board.numbers.total, lang),
-      board.perimeter.name[lang],
-    ),
+    said: countedApart(say, board.numbers.total, await countFictitious(visit.ctx, board.filters), lang),
     // A page only asks whether there is one.
     sketch:
       charts.length === 0 ? null : isFile ? chartsSketch(charts, lang) : { width: 0, height: 0, node: <g /> },

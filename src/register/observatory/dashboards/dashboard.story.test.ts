@@ -5,6 +5,7 @@ import { parse as parseHtml } from 'node-html-parser';
 import { actorFigures, figureBatches } from '#register/actors/figures/figures.queries.ts';
 import { rawContent } from '#register/actors/model/figure.rules.ts';
 import { everyActor } from '#register/actors/model/filters.rules.ts';
+import { listedTotal } from '../../../../test/harness/actor-steps.ts';
 import { type TableSchema, tableFaults } from '../../../../test/harness/table-schema.ts';
 import { onEmpty, story, type World } from '../../../../test/harness/world.ts';
 import { dashboardWords } from './messages.ts';
@@ -53,12 +54,12 @@ story(
   async (world) => {
     const visitor = world.visitor();
     const page = await visitor.get(`/acteurs/tableau?perimetre=${metropole}&annee=2018`);
-    assert.match(page.text, /73 organisations : Grenoble-Alpes-Métropole/);
+    assert.match(page.text, /67 organisations : Grenoble-Alpes-Métropole, plus 6 fiches fictives/);
     assert.match(page.text, /68 organisations n’ont pas de commune connue/);
     const all = await visitor.get('/acteurs/tableau?perimetre=epcis');
-    assert.match(all.text, /91 organisations : Les 3 intercommunalités/);
+    assert.match(all.text, /82 organisations : Les 3 intercommunalités, plus 9 /);
     const both = await visitor.get(`/acteurs/tableau?perimetre=${metropole}&kind=startup`);
-    assert.match(both.text, /16 organisations : Grenoble-Alpes-Métropole/);
+    assert.match(both.text, /13 organisations : Grenoble-Alpes-Métropole, plus 3 /);
     for (const wrong of ['epci-999999999', 'commune-75056', 'tout']) {
       const told = await visitor.get(`/acteurs/tableau?perimetre=${wrong}&annee=mille`);
       assert.match(
@@ -85,11 +86,7 @@ story('every number leads to a list of as many', async (world) => {
     lists += 1;
     const number = Number(link.closest('li').querySelector('.block-value').text);
     const list = await visitor.get(href);
-    assert.equal(
-      Number(/\d+/.exec(list.root.querySelector('.results-count')?.text ?? '')?.[0]),
-      number,
-      href,
-    );
+    assert.equal(listedTotal(list.root.querySelector('.results-count')?.text), number, href);
   }
   const created = await visitor.get(`/acteurs/tableau/creations?perimetre=${metropole}&annee=2013`);
   const told = Number(/^(\d+) organisations/.exec(created.root.querySelector('.lead')?.text ?? '')?.[1]);
@@ -115,11 +112,11 @@ story('the dashboard is a file, a frame, a saved view and an English page', asyn
   const total = table.find((one) => one['value_code'] === 'etudiants' && one['year'] === '2018');
   assert.deepEqual([total?.['number'], total?.['known_for'], total?.['of']], ['48242', '2', '73']);
   const svg = await (await visitor.raw(`/acteurs/tableau.svg?perimetre=${metropole}`)).text();
-  assert.match(svg, /73 organisations.: Grenoble-Alpes-Métropole/);
+  assert.match(svg, /67 organisations.: Grenoble-Alpes-Métropole/);
   assert.doesNotMatch(svg, /var\(--/);
   const frame = await visitor.get(`/integrer/tableau?perimetre=${metropole}`);
   assert.equal(frame.status, 200);
-  assert.match(frame.text, /73 organisations/);
+  assert.match(frame.text, /67 organisations/);
   const lead = await world.enter('mandate/territory-lead');
   const page = await lead.get(`/acteurs/tableau?perimetre=${metropole}&annee=2013`);
   const save = page.root

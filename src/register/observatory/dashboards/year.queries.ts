@@ -67,6 +67,8 @@ interface YearCompanies {
   readonly dated: number;
   readonly created: number;
   readonly withoutTown: number;
+  /** How many of `total` a headline figure leaves out. */
+  readonly fictitious: number;
 }
 
 export interface RegisterYear {
@@ -78,7 +80,8 @@ export interface RegisterYear {
 }
 
 async function countCompanies(ctx: Reader, measured: DirectoryMeasure, year: number): Promise<YearCompanies> {
-  const counts = { total: 0, withDomain: 0, dated: 0, created: 0, withoutTown: measured.withoutTown };
+  const { withoutTown, fictitious } = measured;
+  const counts = { total: 0, withDomain: 0, dated: 0, created: 0, withoutTown, fictitious };
   const active = new Set(measured.companies.map((one) => one.organisation.id));
   const companies: ListedRow[] = [];
   const others: ListedRow[] = [];

@@ -25,7 +25,6 @@ export function cooperationFinding(
   count: number,
   total: number,
   counted: Counted,
-  leavesOutInvented = false,
 ): Finding[] {
   if (count < companiesMin) return [];
   const [share, all] = [shareText(count / total), numberText(total)];
@@ -37,8 +36,8 @@ export function cooperationFinding(
       values: { count: numberText(count), total: all, share },
       claim: String(Math.floor((10 * count) / total)),
       caption: {
-        fr: `Soit ${share.fr} des ${all.fr} entreprises ${leavesOutInvented ? 'réelles ' : ''}de l’annuaire dans le territoire`,
-        en: `That is ${share.en} of the directory’s ${all.en} ${leavesOutInvented ? 'real ' : ''}companies in the territory`,
+        fr: `Soit ${share.fr} des ${all.fr} entreprises ${counted.only === 'real' ? 'réelles ' : ''}de l’annuaire dans le territoire`,
+        en: `That is ${share.en} of the directory’s ${all.en} ${counted.only === 'real' ? 'real ' : ''}companies in the territory`,
       },
       picture: { kind: 'dots', count, total },
       caveat:

@@ -3,8 +3,8 @@ import type { Said } from '#kit/base/i18n.ts';
 import { formatNumber, formatShare, roundedPercent } from '#kit/base/numbers.ts';
 import { type FindingNote, inBoth } from './model/finding.rules.ts';
 
-/** Where and when the directory was counted. */
-export type Counted = Pick<FindingNote, 'perimeter' | 'day'>;
+/** Where and when the directory was counted, and which companies if it holds both kinds. */
+export type Counted = Pick<FindingNote, 'perimeter' | 'day'> & { readonly only?: 'real' | 'fictitious' };
 
 export function numberText(value: number): Said {
   return inBoth((lang) => formatNumber(value, lang, 0));

@@ -69,8 +69,8 @@ export function growthFinding(companies: readonly JobsByYear[], counted: Counted
       },
       claim: `${first} ${last} ${Math.floor(percent / 10)}`,
       caption: {
-        fr: `Emplois des mêmes ${count.fr} entreprises, sur les ${all.fr} du territoire`,
-        en: `Jobs at the same ${count.en} companies, out of the territory’s ${all.en}`,
+        fr: `Emplois des mêmes ${count.fr} entreprises, sur les ${all.fr} ${counted.only === 'fictitious' ? 'fictives ' : ''}du territoire`,
+        en: `Jobs at the same ${count.en} companies, out of the territory’s ${all.en}${counted.only === 'fictitious' ? ' fictitious ones' : ''}`,
       },
       picture: {
         kind: 'columns',

@@ -4,7 +4,6 @@ import { cached } from '#journal/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { isFictitiousName } from '#kit/formats/fictitious.ts';
 import { isExact } from '#register/actors/change/split.rules.ts';
 import { keptByArguments } from '#register/actors/core/last-change.queries.ts';
 import { countIn, type ListedRow, listedRows } from '#register/actors/core/listed.queries.ts';
@@ -80,7 +79,7 @@ async function chainCounts(ctx: Reader, measured: DirectoryMeasure): Promise<Cha
 const noJobs: JobsByYear = new Map();
 
 /** A company is followed by its local jobs or by its whole headcount, never from one to the other. */
-function jobsByYear({ companies, day }: DirectoryMeasure): JobsByYear[] {
+function jobsByYear(companies: DirectoryMeasure['companies'], day: string): JobsByYear[] {
   return companies.map(({ organisation: { localJobs, headcounts }, standing }) => {
     const series = localJobs.length > 0 || standing !== 'whole' ? localJobs : headcounts;
     if (series.length < 2) return noJobs;
@@ -140,37 +139,24 @@ async function laureatesFindings(
   });
 }
 
-/** The example's invented companies are not added to its real ones. */
-async function cooperationFindings(
-  ctx: Ctx,
-  measured: DirectoryMeasure,
-  { origins, withLargePartner, active }: Observatory,
-  counted: Counted,
-): Promise<Finding[]> {
-  const marked = countedRows(measured, await listedRows(ctx)).filter(({ name }) => isFictitiousName(name));
-  const invented = new Set(marked.length < active ? marked.map(({ id }) => id) : []);
-  const counts = [
-    ['research', new Set(origins.recherche.keys()).difference(invented).size],
-    ['accelerator', new Set(origins.incubateurs.keys()).difference(invented).size],
-  ] as const;
-  return [
-    ...counts.flatMap(([tie, count]) =>
-      cooperationFinding(tie, count, active - invented.size, counted, invented.size > 0),
-    ),
-    ...cooperationFinding('partner', withLargePartner, active, counted),
-  ];
-}
-
 export async function directoryFindings(ctx: Ctx): Promise<Finding[]> {
   const day = civilDay(ctx.now());
   const [measured, observatory] = await Promise.all([measureTerritory(ctx, day), readObservatory(ctx, day)]);
   const counted = { day, perimeter: perimeterName(measured.perimeter) };
+  const { origins, withLargePartner, active } = observatory;
+  const real: Counted = measured.fictitious > 0 ? { ...counted, only: 'real' } : counted;
+  const invented = measured.companies.filter((one) => one.organisation.isFictitious);
+  const growth = growthFinding(jobsByYear(measured.real, day), counted);
   return [
     ...(await championsFindings(ctx, measured, observatory, counted)),
     ...(await laureatesFindings(ctx, measured, counted)),
     ...chainFinding(await chainCounts(ctx, measured), counted),
-    ...growthFinding(jobsByYear(measured), counted),
-    ...(await cooperationFindings(ctx, measured, observatory, counted)),
+    ...(growth.length > 0
+      ? growth
+      : growthFinding(jobsByYear(invented, day), { ...counted, only: 'fictitious' })),
+    ...cooperationFinding('research', origins.recherche.size, active, real),
+    ...cooperationFinding('accelerator', origins.incubateurs.size, active, real),
+    ...cooperationFinding('partner', withLargePartner, active, real),
   ];
 }
 

@@ -5,6 +5,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { formatShortAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { countedApart } from '#kit/formats/fictitious.ts';
 import { listWords } from '#register/actors/core/messages.ts';
 import { factText } from '#register/actors/figures/data/fact-text.rules.ts';
 import { statedWords } from '#register/actors/figures/data/stated-total.rules.ts';
@@ -88,9 +89,9 @@ export function landscapePicture(landscape: Landscape): NamedPicture {
   };
 }
 
-export function landscapeTitle({ total, bands }: Landscape, lang: Lang): string {
+export function landscapeTitle({ total, fictitious, bands }: Landscape, lang: Lang): string {
   const isWhole = ['hardware', 'domain'].every((layer) => bands.some(({ key }) => key === layer));
-  return landscapeWords[isWhole ? 'wholeTitle' : 'title'][lang](total);
+  return countedApart(landscapeWords[isWhole ? 'wholeTitle' : 'title'][lang], total, fictitious, lang);
 }
 
 /** What must be known to read a drawing of this size. */

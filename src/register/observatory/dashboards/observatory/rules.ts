@@ -1,5 +1,7 @@
 // Where a territory's companies came from, what became of them, and who raised funds. Who counts is decided as in `measure`.
+
 import { sumCents } from '#kit/base/money.ts';
+import { realOrAll } from '#kit/formats/fictitious.ts';
 import { isClosedOn } from '#register/actors/core/closure.rules.ts';
 import type { RelationType } from '#register/actors/core/vocabulary.rules.ts';
 import { type FactsByType, isYearTotal } from '#register/actors/figures/data/fact.rules.ts';
@@ -87,6 +89,7 @@ interface Funding {
 }
 
 export interface Observatory extends Pick<ObservatoryData, 'perimeter' | 'day' | 'since'> {
+  /** Like the origins, it leaves out fictitious companies if some are real. */
   readonly active: number;
   /** The active companies, without the local sites of companies from elsewhere. */
   readonly basedHere: number;
@@ -130,14 +133,14 @@ function isActiveCompany(one: MeasuredActor, { perimeter, day }: ObservatoryData
 }
 
 function readLinks(
-  data: ObservatoryData,
+  { links, day, directory }: ObservatoryData,
+  companies: readonly MeasuredActor[],
 ): Pick<Observatory, 'origins' | 'withLargePartner'> & { subsidiaries: Set<string> } {
-  const { links, day, directory, organisations } = data;
   const ends = new Set(links.flatMap(({ fromId, toId }) => [fromId, toId]));
   const linked = (all: readonly MeasuredActor[]): MeasuredActor[] =>
     ends.size === 0 ? [] : all.filter(({ id }) => ends.has(id));
   const kinds = new Map(linked(directory).map(({ id, kind }) => [id, kind]));
-  const active = new Set(linked(organisations).flatMap((one) => (isActiveCompany(one, data) ? one.id : [])));
+  const active = new Set(linked(companies).map(({ id }) => id));
   const origins: Record<OriginKey, Map<string, Set<string>>> = {
     recherche: new Map(),
     laboratoires: new Map(),
@@ -243,9 +246,11 @@ function lacksOutcomes({ unrecorded, since }: ObservatoryData, outcomes: Observa
 
 export function observe(data: ObservatoryData): Observatory {
   const { perimeter, day, since, facts, onceHere } = data;
-  const { origins, subsidiaries, withLargePartner } = readLinks(data);
+  const active = data.organisations.filter((one) => isActiveCompany(one, data));
+  const real = realOrAll(active, (one) => one.isFictitious);
+  const { origins, subsidiaries, withLargePartner } = readLinks(data, real);
   const outcomes: Record<OutcomeKey, string[]> = { actives: [], rachetees: [], fermees: [], parties: [] };
-  const counts = { active: 0, basedHere: 0, followed: 0, dated: 0, recordsClosures: false };
+  const counts = { active: real.length, basedHere: 0, followed: 0, dated: 0, recordsClosures: false };
   let laterTotals = 0;
   const funded: FundedCompany[] = [];
   for (const one of data.organisations) {
@@ -258,9 +263,7 @@ export function observe(data: ObservatoryData): Observatory {
     counts.recordsClosures ||= isClosedOn(one.closedOn, day);
     if (one.foundedOn !== null && yearOf(one.foundedOn) >= since)
       outcomes[outcomeOf(one, data, subsidiaries.has(one.id), isHere)].push(one.id);
-    if (!isHere || !isActiveOn(one, day)) continue;
-    counts.active += 1;
-    if (!isBasedHere(standing)) continue;
+    if (!isBasedHere(standing) || !isActiveOn(one, day)) continue;
     counts.basedHere += 1;
     const own = facts.get(one.id);
     if (own && isStatedAfter(own, day)) laterTotals += 1;
