@@ -1811,6 +1811,7 @@ CREATE TABLE register.source (
   consulted_on date NOT NULL,
   licence text,
   origin text,
+  is_survey boolean NOT NULL DEFAULT false,
   PRIMARY KEY (id),
   CONSTRAINT source_slug UNIQUE (slug),
   CHECK (origin IN ('declaration', 'request', 'inference')),

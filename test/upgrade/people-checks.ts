@@ -49,6 +49,9 @@ export async function testPeople(release: string, count: number): Promise<void> 
       for (const [title, origin] of Object.entries(sourceOrigins))
         for (const row of await storedRows(world, 'register.source', { title }))
           assert.equal(row['origin'], origin);
+      const surveys = (await storedRows(world, 'register.campaign')).map((row) => row['title']);
+      for (const row of await storedRows(world, 'register.source'))
+        assert.equal(row['is_survey'], surveys.includes(row['title']));
       // A story changed the signing keys, whose file is not part of a snapshot.
       const answers = snapshot.answers.filter(({ path }) => !/(did|cles)\.json$/.test(path));
       await assertAnswers({ label, snapshot: { ...snapshot, answers }, world });

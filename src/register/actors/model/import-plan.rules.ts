@@ -70,4 +70,5 @@ export interface ImportSource {
   readonly licence: string | null;
   readonly mark: Mark;
   readonly origin?: SourceOrigin;
+  readonly isSurvey?: true;
 }

@@ -34,6 +34,7 @@ export type RegisterTables = {
     consulted_on: string;
     licence: string | null;
     origin: SourceOrigin | null;
+    is_survey: boolean;
   };
   'register.actor': ActorColumns & {
     territory_id: string;

@@ -34,8 +34,8 @@ export async function takeOverAnswers(
   const ids = teams.map((one) => one.id);
   if (ids.length === 0) return 0;
   const { rows } = await sql<{ id: string }>`select f.id from register.company_fact as f
-    join register.source as s on s.id = f.source_id join register.campaign as c on c.title = s.title
-    join register.survey_invitation as i on i.campaign_id = c.id and register.survivor(i.actor_id) = register.survivor(f.actor_id)
+    join register.source as s on s.id = f.source_id and s.is_survey
+    join register.survey_invitation as i on register.survivor(i.actor_id) = register.survivor(f.actor_id)
     join register.survey_answer as r on r.invitation_id = i.id and r.state = 'accepted' and r.original is null
     join register.survey_decision as d on d.id = r.decision_id and d.at = f.entered_at
     where ${among('f.id', ids)} and f.replaces is null`.execute(tx);

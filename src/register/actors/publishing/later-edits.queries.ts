@@ -54,7 +54,7 @@ export async function readLaterEdits(db: ReadDb, waiting: RawBuilder<unknown>): 
     from waiting as w join register.company_fact as f on f.actor_id = w.profile_id
     join register.source as s on s.id = f.source_id
     where f.entered_at > w.at and f.import_id is null and (f.type in ('headcount', 'turnover') or f.kind = 'year_total')
-      and s.title not in (select title from register.campaign)
+      and not s.is_survey
       and not exists (select from register.company_fact_request as r join register.company_fact_answer as n on n.request_id = r.id
         where r.actor_id = f.actor_id and r.at < w.at and n.at = f.entered_at and n.answer = 'accepted')
       and (select bool_and(c.rank >= f.rank) and bool_or(gone.fact_id is null) from register.company_fact as c

@@ -248,6 +248,9 @@ onPeople(
     form.shows(publishingWords.keptByBoth);
     form.lacks(publishingWords.keptByCompany);
     for (const company of [a, b]) await acceptAnswer(company);
+    const { id } = await storedRow(world, 'register.campaign');
+    await saveForm(a.team, `/territoire/enquetes/${id}/modifier`, { title: 'Un autre titre' });
+    await storedRow(world, 'register.campaign', { title: 'Un autre titre' });
     await chooseOwnFigures(b, 'accounts', 'confidential');
     await addFact(a.team, a.slug, 'headcount', { date: '2024', value: '12', ...secret });
     const both = { figures: ['accounts', 'headcount'], visibility: 'public' };

@@ -111,7 +111,7 @@ export async function storedFigures(
  * team's own entry, or is already cited on the company's page.
  */
 export const hasPublicSource: RawBuilder<boolean> = sql`(s.url is not null or s.licence is not null
-  or s.title = 'Saisie de l’équipe' or s.title in (select title from register.campaign)
+  or s.title = 'Saisie de l’équipe' or s.is_survey
   or exists (select from register.field_value as v where v.actor_id = f.actor_id and v.source_id = s.id)
   or exists (select from register.company_fact as c
     where c.actor_id = f.actor_id and c.source_id = s.id and not c.confidential and c.replaces is null))`;

@@ -12,7 +12,7 @@ export function sameSource(source: Omit<ImportSource, 'mark'>): RawBuilder<{ id:
   return sql`${prepared} select id from register.source
     where title = ${source.title} and publisher = ${source.publisher} and url is not distinct from ${source.url}
       and published is not distinct from ${source.published} and consulted_on = ${source.readOn}
-      and licence is not distinct from ${source.licence}
+      and licence is not distinct from ${source.licence} and (is_survey or ${!source.isSurvey}::boolean)
       and (${source.origin ?? null}::text is null or origin = ${source.origin ?? null}) limit 1`;
 }
 
@@ -40,6 +40,7 @@ export async function storeSource(
       consulted_on: source.readOn,
       licence: source.licence,
       origin: source.origin ?? null,
+      is_survey: source.isSurvey ?? false,
     })
     .execute();
   return id;

@@ -3,6 +3,6 @@ import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 export const sourcesData: DataDeclaration = {
   download: 'sources.csv',
   tables: {
-    'register.source': { plain: 'slug published origin', text: 'title publisher url licence' },
+    'register.source': { plain: 'slug published origin is_survey', text: 'title publisher url licence' },
   },
 };

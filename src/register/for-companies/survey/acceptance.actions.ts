@@ -63,7 +63,7 @@ interface Known extends Holdings {
 const yearlyTypes: readonly YearlyType[] = ['headcount', 'turnover'];
 
 function sourceOf({ acting, at }: Writer, { title }: Campaign): ImportSource {
-  return { ...teamSource(acting.organisationName, civilDay(at)), title };
+  return { ...teamSource(acting.organisationName, civilDay(at)), title, isSurvey: true };
 }
 
 async function originOf(writer: Writer, campaign: Campaign): Promise<FigureOrigin> {
