@@ -229,11 +229,8 @@ export function withOwnValues(
       const before = written.get(from.index) ?? held;
       if (value === null || sameValue(before, value)) return;
       written.set(from.index, value);
-      const text = `${from.heading} : ${before === null ? '' : `${say(before)} → `}${say(value)}`.slice(
-        0,
-        300,
-      );
-      remarks.push({ code: 'OWN_VALUE', text, own: { column: from.index, value, before } });
+      const own = { column: from.index, value, before };
+      remarks.push(ownRemark(own, from.heading, before === null ? '' : say(before), say(value)));
     };
     for (const [at, column] of columns.entries()) {
       const { from, field } = column;
@@ -261,4 +258,19 @@ export function withOwnValues(
     const isChanged = row.outcome === 'unchanged' && remarks.some((one) => one.own);
     return { ...row, outcome: isChanged ? 'updated' : row.outcome, remarks: [...row.remarks, ...remarks] };
   });
+}
+
+export function ownRemark(
+  own: NonNullable<RowRemark['own']>,
+  name: string,
+  before: string,
+  after: string,
+): RowRemark {
+  const text = `${name} : ${before && `${before} → `}${after}`.slice(0, 300);
+  return {
+    code: 'OWN_VALUE',
+    text,
+    own,
+    shown: [name.slice(0, 300), before.slice(0, 300), after.slice(0, 300)],
+  };
 }

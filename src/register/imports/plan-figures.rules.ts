@@ -123,13 +123,10 @@ export function withFigures(
       }
       const effects = competing.map((one) => !isEarlier(one) && effectOn(one, added, source, indicator));
       const effect = code === 'FIGURE_BESIDE' && follows && !effects.includes(code) ? 'FIGURE_ADDED' : code;
-      remarks.push({
-        code:
-          isHidden && !figure.confidential && effect !== 'FIGURE_CONFIRMS' ? 'FIGURE_CONFIDENTIAL' : effect,
-        text: said,
-        stored: storedOf(content),
-        replaced: shown && replacedOf(shown.content),
-      });
+      const isWithheld = isHidden && !figure.confidential && effect !== 'FIGURE_CONFIRMS';
+      const remark = { text: said, column: index, stored: storedOf(content) };
+      const replaced = shown && replacedOf(shown.content);
+      remarks.push({ code: isWithheld ? 'FIGURE_CONFIDENTIAL' : effect, ...remark, replaced });
       if (content.is === 'words') remarks.push(wordsRemark(indicator, text));
       figures.push(plannedFigure(indicator, figure, content, figure.confidential === true));
       above.push({ actor, code: figure.code, year: figure.year, content, sourceKey });

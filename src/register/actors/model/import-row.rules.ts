@@ -155,6 +155,10 @@ export interface RowRemark<Code extends RowCode = RowCode> {
   readonly field?: ImportField;
   /** The cell as written, or what it was read as. */
   readonly text?: string;
+  /** The index of a figure's column. Rows read by release 0.11 or earlier have none. */
+  readonly column?: number;
+  /** An own value's column name, then the old and new values. Those rows lack it too. */
+  readonly shown?: readonly [string, string, string];
   /** The figure as it will be stored. */
   readonly stored?: { readonly cents: string } | { readonly number: string };
   /** The figure that was shown before. */

@@ -12,11 +12,11 @@ export async function amountTotals(
   lang: Lang,
 ): Promise<PreviewTotal[]> {
   if (!choices?.columns.some(({ field, currency }) => currency || field === 'version')) return [];
-  // A figure's remark starts with its column's heading. Of two rows about one actor, the first is shown.
+  // Of two rows about one actor, the first is shown.
   const { rows } = await sql<{ label: string; cents: string }>`
     select label, sum(cents)::text as cents from (
       select distinct on (1, 2)
-        coalesce(remark -> 'edit' -> 'shown' -> ${lang}::text ->> 0, regexp_replace(remark ->> 'text', ' : [^:]*$', '')) as label,
+        coalesce(remark -> 'edit' -> 'shown' -> ${lang}::text ->> 0, (select columns from register.import where id = ${importId}::uuid) -> (remark ->> 'column')::int ->> 'heading') as label,
         coalesce((select a.id::text from register.actor as a where a.id = actor_id), line::text),
         coalesce(remark #>> '{stored,cents}', remark #>> '{edit,value}', '0')::numeric
           - coalesce(remark #>> '{replaced,cents}', remark #>> '{edit,before}', '0')::numeric as cents
@@ -25,7 +25,7 @@ export async function amountTotals(
         (remark ->> 'code' = 'FIGURE_ADDED' and remark #>> '{stored,cents}' is not null)
         or remark #>> '{edit,key}' ~ '^(raised|turnover)_[0-9]{4}$')
       order by 1, 2, line
-    ) as one group by label order by label`.execute(db);
+    ) as one where label is not null group by label order by label`.execute(db);
   const toDate = choices.columns.filter(({ isToDate }) => isToDate).map(({ heading }) => heading);
   return rows
     .filter(({ label }) => !toDate.includes(label))

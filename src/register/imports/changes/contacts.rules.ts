@@ -25,7 +25,7 @@ export function withoutContact(row: PlannedRow, columns: readonly MappedColumn[]
   const headings = columns.filter(isContactColumn).map((column) => column.heading);
   const remarks = row.remarks.map((remark) => {
     if (isContactKey(remark.edit?.key ?? '')) return { code: 'CONTACT' as const };
-    const { text: _text, contact: _contact, ...rest } = remark;
+    const { text: _text, shown: _shown, contact: _contact, ...rest } = remark;
     const quotesContact = headings.some((heading) => remark.text?.startsWith(`${heading} : `));
     return isShifted || quotesContact || remark.code === 'CONTACT' || remark.code === 'EMAIL_UNREAD'
       ? rest

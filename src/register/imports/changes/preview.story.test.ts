@@ -34,6 +34,15 @@ onPeople('a long preview shows a summary and the doubtful rows, and the rest on 
   assert.equal(rowsInView(await lead.get(`${facts.path}?faits=1`)).length, rowsInSight + 45);
 });
 
+onPeople('a changed figure is shown under its whole heading', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  await confirmImport(lead, await judgeList(lead, 'Nom;Site\nOrvalys;orvalys.example'));
+  const preview = await judgeList(lead, 'Nom;Site;Effectif : 2025\nOrvalys;orvalys.example;12');
+  const row = preview.row(summaryWords.willChange, 'Orvalys');
+  row.cell(summaryWords.column).is('Effectif : 2025');
+  row.cell(summaryWords.after).is('12');
+});
+
 onPeople('an older tab replaces the stored choices only when it is sent again', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
   const tab = await beginImport(lead, 'Nom;Commune\nOrvalys;Brest');

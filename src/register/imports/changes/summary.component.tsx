@@ -37,7 +37,10 @@ function isPrivate({ code }: RowRemark): boolean {
 function orderedChanges(rows: readonly ImportRow[], { columns }: Judged, lang: Lang): string[][] {
   const cellsOf = (some: readonly ImportRow[]): string[][] =>
     some.flatMap((row) =>
-      visibleChanges(row, lang).map((cell) => [nameInRow(row.cells, columns).slice(0, 200), ...cell]),
+      visibleChanges(row, columns, lang).map((cell) => [
+        nameInRow(row.cells, columns).slice(0, 200),
+        ...cell,
+      ]),
     );
   const replaces = ([, , before, after]: readonly string[]): boolean =>
     Boolean(before) && !after?.startsWith('+ ');
@@ -51,7 +54,11 @@ function orderedChanges(rows: readonly ImportRow[], { columns }: Judged, lang: L
 }
 
 /** The column, the old value and the new one, for each cell of a row that will show another value. */
-function visibleChanges({ cells, changes, remarks, links }: ImportRow, lang: Lang): (readonly string[])[] {
+function visibleChanges(
+  { cells, changes, remarks, links }: ImportRow,
+  columns: Judged['columns'],
+  lang: Lang,
+): (readonly string[])[] {
   const values = changes
     .filter(({ kind }) => kind !== 'beside' && kind !== 'confirms')
     .map(({ field, kind, before, after, held = before === null ? [] : [before] }) => [
@@ -59,7 +66,7 @@ function visibleChanges({ cells, changes, remarks, links }: ImportRow, lang: Lan
       [...new Set(held.map((content) => contentText(field, content, lang)))].join(' ; ').slice(0, 300),
       `${kind === 'added' ? '+ ' : ''}${contentText(field, after, lang).slice(0, 300)}`,
     ]);
-  const others = remarks.flatMap(({ code, edit, stored, replaced, superseded, text = '' }) => {
+  const others = remarks.flatMap(({ code, edit, stored, replaced, superseded, column, shown, text = '' }) => {
     if (superseded?.linkType) return [[outwardNames[superseded.linkType][lang], text, '']];
     if (superseded && replaced)
       return [[text, figureText(replaced, lang), cells[superseded.column ?? -1] ?? '']];
@@ -73,11 +80,12 @@ function visibleChanges({ cells, changes, remarks, links }: ImportRow, lang: Lan
     if (code === 'MAIL_REFUSED') return [[summaryWords.contact[lang], '', refusalWords.field[lang]]];
     if (code === 'CONTACT') return [[summaryWords.contact[lang], '', text || summaryWords.onProfile[lang]]];
     if (code !== 'OWN_VALUE' && code !== 'FIGURE_ADDED' && code !== 'FIGURE_CONFIDENTIAL') return [];
-    const [, column = '', before = '', after = ''] = /^(.*?) : (?:(.*?) → )?(.*)$/s.exec(text) ?? [];
-    const heading = code === 'FIGURE_CONFIDENTIAL' ? `${column} (${factWords.confidential[lang]})` : column;
-    return [
-      [heading, replaced ? figureText(replaced, lang) : before, stored ? figureText(stored, lang) : after],
-    ];
+    const name = columns.find(({ index }) => index === column)?.heading;
+    // A row that an earlier release read has its text alone.
+    if (name === undefined) return [shown ?? ['', replaced ? figureText(replaced, lang) : '', text]];
+    const heading = code === 'FIGURE_CONFIDENTIAL' ? `${name} (${factWords.confidential[lang]})` : name;
+    const after = stored ? figureText(stored, lang) : (cells[column ?? -1] ?? '').slice(0, 300);
+    return [[heading, replaced ? figureText(replaced, lang) : '', after]];
   });
   return [
     ...values,

@@ -116,7 +116,7 @@ function withValues(before: Measurable, { changes, remarks }: PlannedRow): Measu
 function withFigure(
   before: Measurable,
   row: PlannedRow,
-  { index, heading, figure }: MappedColumn,
+  { index, figure }: MappedColumn,
   { id, code }: TypedIndicator,
 ): Measurable {
   const list = code === localJobsCode && figure?.note !== wholeHeadcountNote ? 'localJobs' : 'headcounts';
@@ -126,8 +126,7 @@ function withFigure(
     ({ indicator, period }) =>
       indicator.id === id && (period === figure?.year || figure?.yearAt !== undefined),
   );
-  const isShown =
-    isGone || row.remarks.some((said) => said.code === 'FIGURE_ADDED' && said.text?.startsWith(heading));
+  const isShown = isGone || row.remarks.some((said) => said.code === 'FIGURE_ADDED' && said.column === index);
   if (!given || given.confidential || !isShown) return one;
   const { content, period } = given;
   return withJobs(

@@ -4,9 +4,9 @@ import { valueList } from '#kit/fields/field.ts';
 import { unknownSizeKind } from '#register/actors/core/unknown-size.rules.ts';
 import type { Field, StoredActor } from '#register/actors/fields/field.rules.ts';
 import type { MappedColumn } from '#register/actors/model/import-fields.rules.ts';
-import type { RowRemark } from '#register/actors/model/import-row.rules.ts';
 import type { GivenTo } from '../batches/given.rules.ts';
 import { editRemark } from '../changes/export-cells.rules.ts';
+import { ownRemark } from '../own-columns.rules.ts';
 import type { MatchedRow, PlannedRow } from '../plan-import.rules.ts';
 import { doubtOf } from './default-kind.rules.ts';
 
@@ -40,13 +40,9 @@ export function withSize(
   const written = givenTo(actor).own;
   const held = valueList(stored.get(actor)?.values['kind'] ?? null)[1] ?? null;
   const before = written.has(from.index) ? (written.get(from.index) ?? null) : held;
-  const withOwnKind = (value: string | null, text: string): PlannedRow => {
+  const withOwnKind = (value: string | null, was: string, now: string): PlannedRow => {
     written.set(from.index, value);
-    const remark: RowRemark = {
-      code: 'OWN_VALUE',
-      text: `${kindField.label.fr} : ${text}`,
-      own: { column: from.index, value, before },
-    };
+    const remark = ownRemark({ column: from.index, value, before }, kindField.label.fr, was, now);
     return { ...planned, remarks: [...remarks, remark] };
   };
   const stated = row.values.find(({ field }) => field === 'kind')?.content;
@@ -57,10 +53,10 @@ export function withSize(
     (columns.some((one) => one.defaultsToUnknownSize) || doubtOf(row.cells, columns) === 'old');
   if (isDefault || row.isSizeUnknown)
     return change?.after === unknownSizeKind.parent && before !== code
-      ? withOwnKind(code, label.fr)
+      ? withOwnKind(code, '', label.fr)
       : planned;
   if (before !== code || typeof stated !== 'string') return planned;
-  if (stated === 'sme') return withOwnKind(null, `${label.fr} → ${kindField.show(stated, 'fr')}`);
+  if (stated === 'sme') return withOwnKind(null, label.fr, kindField.show(stated, 'fr'));
   if (change?.kind !== 'beside' || held !== code) return planned;
   written.set(from.index, null);
   return {

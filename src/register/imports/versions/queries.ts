@@ -69,8 +69,8 @@ function figureRemarks(
   // One that the file stores again goes too, or on the same day it would be shown before the corrected one.
   const ids = earlier.filter((one) => !isAmong(stated, one) || isAmong(added, one)).map(({ id }) => id);
   const isReported = row.remarks.some(
-    ({ code, text }) =>
-      ['FIGURE_ADDED', 'FIGURE_BESIDE', 'FIGURE_CONFIDENTIAL'].includes(code) && text?.startsWith(heading),
+    ({ code, column }) =>
+      ['FIGURE_ADDED', 'FIGURE_BESIDE', 'FIGURE_CONFIDENTIAL'].includes(code) && column === index,
   );
   const isStatedElsewhere =
     stated.length > 0 &&

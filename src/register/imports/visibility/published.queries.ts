@@ -57,7 +57,7 @@ async function filledByNewRows(
 
 interface Update {
   readonly kind: 'value' | 'confirmation' | 'edit' | 'own' | 'figure' | 'link' | 'site';
-  /** A field's key, the index of an own column, a figure's heading or a link's type. */
+  /** A field's key, the index of an own or a figure's column, or a link's type. Blank for a figure that release 0.11 read. */
   readonly key: string;
   readonly rows: number;
 }
@@ -73,7 +73,7 @@ function fromPublicUpdates(importId: string, hasNewPublic: boolean): RawBuilder<
       union all
       select 'own', m #>> '{own,column}' from jsonb_array_elements(r.remarks) as m where m #>> '{own,column}' is not null
       union all
-      select 'figure', split_part(m ->> 'text', ' : ', 1) from jsonb_array_elements(r.remarks) as m
+      select 'figure', coalesce(m ->> 'column', '') from jsonb_array_elements(r.remarks) as m
       where m ->> 'code' in ('FIGURE_ADDED', 'FIGURE_BESIDE', 'FIGURE_CONFIRMS')
       union all
       select 'link', l ->> 'type' from jsonb_array_elements(r.links) as l
@@ -91,9 +91,9 @@ async function publicUpdates({ db }: TableReader, from: RawBuilder<unknown>): Pr
   return rows;
 }
 
-function comesFrom({ kind, key }: Update, { index, heading, field, figure, own }: MappedColumn): boolean {
+function comesFrom({ kind, key }: Update, { index, field, figure, own }: MappedColumn): boolean {
   if (kind === 'own') return String(index) === key;
-  if (kind === 'figure') return figure !== undefined && heading.slice(0, 120).split(' : ')[0] === key;
+  if (kind === 'figure') return figure !== undefined && [String(index), ''].includes(key);
   if (kind === 'link') return field?.startsWith('link_') ?? false;
   if (kind === 'site') return /siret/.test(field ?? '');
   return kind !== 'confirmation' && (field === key || own?.key === key);
