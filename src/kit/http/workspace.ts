@@ -85,6 +85,8 @@ export interface Task extends Link {
   readonly isHousekeeping?: boolean;
   /** By default, that of its entry in the menu. */
   readonly icon?: HomeIcon | undefined;
+  /** On its button, in the place of « Ouvrir ». */
+  readonly verb?: 'review' | 'reply' | 'write' | undefined;
   /** A button that leads elsewhere than its label. */
   readonly action?: Link | undefined;
 }

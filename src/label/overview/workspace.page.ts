@@ -354,9 +354,10 @@ async function fileTasks(ctx: Ctx, role: Role, file: FileNow): Promise<Task[]> {
   for (const { act, due } of file.expected)
     for (const [one, roles, path] of actPages)
       if (one === act && roles.includes(role))
-        tasks.push(
-          task(workspaceWords[one], file, (await recordPath(ctx, act, file)) ?? path, due ?? closes),
-        );
+        tasks.push({
+          ...task(workspaceWords[one], file, (await recordPath(ctx, act, file)) ?? path, due ?? closes),
+          verb: act === 'finish_draft' ? 'write' : undefined,
+        });
   const visits =
     file.state === 'co_construction' && role === 'territory_lead' ? await siteVisitsOf(ctx, file.id) : [];
   for (const { id, awaits } of visits)

@@ -6,7 +6,6 @@ export const workspaceWords = {
   },
   figures: { fr: 'En chiffres', en: 'At a glance' },
   create: { fr: 'Créer', en: 'Create' },
-  open: { fr: 'Ouvrir', en: 'Open' },
   start: { fr: 'Commencer', en: 'Start' },
   today: { fr: 'Aujourd’hui', en: 'Today' },
   yesterday: { fr: 'Hier', en: 'Yesterday' },
@@ -55,27 +54,12 @@ export const workspaceWords = {
   },
 } as const;
 
-/** A task whose French label starts with one of these has it on its button. */
-export const taskVerbs = [
-  { fr: 'Approuver', en: 'Approve' },
-  { fr: 'Compléter', en: 'Complete' },
-  { fr: 'Décider', en: 'Decide' },
-  { fr: 'Déclarer', en: 'Declare' },
-  { fr: 'Envoyer', en: 'Send' },
-  { fr: 'Examiner', en: 'Review' },
-  { fr: 'Lire', en: 'Read' },
-  { fr: 'Préparer', en: 'Prepare' },
-  { fr: 'Proposer', en: 'Propose' },
-  { fr: 'Publier', en: 'Publish' },
-  { fr: 'Rédiger', en: 'Write' },
-  { fr: 'Relancer', en: 'Remind' },
-  { fr: 'Répondre', en: 'Reply' },
-  { fr: 'Revoir', en: 'Review' },
-  { fr: 'Signer', en: 'Sign' },
-  { fr: 'Terminer', en: 'Finish' },
-  { fr: 'Traduire', en: 'Translate' },
-  { fr: 'Vérifier', en: 'Check' },
-] as const;
+export const taskVerbs = {
+  open: { fr: 'Ouvrir', en: 'Open' },
+  review: { fr: 'Examiner', en: 'Review' },
+  reply: { fr: 'Répondre', en: 'Reply' },
+  write: { fr: 'Rédiger', en: 'Write' },
+} as const;
 
 /** The settings that a team needs for its application. It also sees those of the areas that it has switched on. */
 export const applicationSettings =

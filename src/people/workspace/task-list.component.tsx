@@ -15,7 +15,7 @@ import { peopleWords } from '../core/messages.ts';
 import { type HomeProps, homesWith } from './home.component.ts';
 import { linkFinder } from './menu.rules.ts';
 import { taskVerbs, workspaceWords } from './messages.ts';
-import { byUrgency, tasksByDueDate, verbOf } from './tasks.rules.ts';
+import { byUrgency, tasksByDueDate } from './tasks.rules.ts';
 
 type TaskRow = CardRow & Pick<Task, 'due' | 'isHousekeeping'>;
 
@@ -68,7 +68,7 @@ function linkRows({ visit, homes }: HomeProps): TaskRow[] {
       end: task.action ? (
         <ActionButton visit={visit} action={task.action} about={task.label} />
       ) : (
-        <Verb lang={lang} verb={verbOf(task, taskVerbs) ?? workspaceWords.open} />
+        <Verb lang={lang} verb={taskVerbs[task.verb ?? 'open']} />
       ),
     };
   });

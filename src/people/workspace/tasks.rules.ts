@@ -1,4 +1,3 @@
-import type { Said } from '#kit/base/i18n.ts';
 import type { KeyFigure, Link, MandateWorkspace, Task } from '#kit/http/workspace.ts';
 
 export interface ListedTask extends Task {
@@ -23,11 +22,6 @@ export function tasksByDueDate(workspaces: readonly MandateWorkspace[]): ListedT
     tasks.map((task) => ({ ...task, organisationName: mandate.organisationName })),
   );
   return distinctLinks(byUrgency(all));
-}
-
-/** The text of a task's button: the verb that its label starts with, if it is one of these. */
-export function verbOf({ label }: Link, verbs: readonly Said[]): Said | undefined {
-  return verbs.find(({ fr }) => label.fr.startsWith(`${fr} `));
 }
 
 /** Adds up the figures that are parts of one count. The total leads where its first non-zero part does. */

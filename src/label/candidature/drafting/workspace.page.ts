@@ -75,11 +75,12 @@ async function draftTasks(ctx: Ctx, viewer: Viewer, draft: Candidature): Promise
       path: `/candidatures/${slug}/dossier`,
       label: { fr: w.write.fr(title.fr), en: w.write.en(title.en) },
       due,
+      verb: 'write',
     });
   for (const { key, ask } of call.content.criteria.flatMap((one) => one.questions)) {
     const path = questionAddress(slug, key);
     if (work.owners.get(key)?.id === viewer.personId && !finished.has(key))
-      tasks.push({ path, label: ask, due, detail: title });
+      tasks.push({ path, label: ask, due, detail: title, verb: 'write' });
     const count = newCommentsFor(viewer, work, key).length;
     const label = { fr: w.newComments.fr(count, ask.fr), en: w.newComments.en(count, ask.en) };
     if (count > 0) tasks.push({ path: `${path}#commentaires`, label, due: null, detail: title });

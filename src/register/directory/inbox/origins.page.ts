@@ -84,6 +84,7 @@ async function membershipTasks(ctx: Ctx): Promise<Task[]> {
     due: null,
     count,
     icon: 'euro',
+    verb: 'review',
   });
   const { one, others } = membershipTaskWords;
   const rest = asked.slice(membershipsNamed);
@@ -111,7 +112,8 @@ export async function inboxTasks(ctx: Ctx, asked: readonly OriginId[] = originId
     const { fr, en } = originTasks[id];
     const label = { fr: `${fr} (${count})`, en: `${en} (${count})` };
     const path = `${originPath(id)}&fiche=${firstRow}`;
-    return count > 0 ? [{ path, label, due: null, count, icon: taskIcons[id] }] : [];
+    const verb = id === 'corrections' || id === 'mises-en-relation' ? 'reply' : 'review';
+    return count > 0 ? [{ path, label, due: null, count, icon: taskIcons[id], verb } as const] : [];
   });
   return [...memberships, ...queues];
 }
