@@ -58,7 +58,7 @@ export function cohortMeasures(data: YearData): Measure[] {
   const unnamed = members.length - named.length;
   const champions = named.map((one) => championOf(one, entered.has(one), data));
   return [
-    measure('cohort', figure(cohort.selected)),
+    { ...measure('cohort', figure(cohort.selected)), cohortId: cohort.id },
     ...(earlier
       ? [
           measure('entered', figure(entered.size)),

@@ -1,7 +1,7 @@
 import type { Cohort } from '#champions/public.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { currentEdition, type Edition, entriesOf } from '../core/rules.ts';
+import { currentEdition, type Edition, entriesOf, type Note } from '../core/rules.ts';
 
 type Dated = Pick<Cohort, 'asOf' | 'publishedAt'>;
 
@@ -26,19 +26,18 @@ export function cohortOfYear<T extends Dated>(
   return lastOf(year) ?? cohorts.find((one) => assessedIn(one) === year && isReplaced(one));
 }
 
-/** The cohort that an edition shows. An edition names it only in its note: by its title, and by its reference date. */
 export function cohortShown(
   cohorts: readonly Cohort[],
   { content, publishedAt }: Edition,
 ): Cohort | undefined {
-  const note = entriesOf(content).find((one) => one.key === 'cohort')?.note;
-  if (!note) return undefined;
-  return cohorts.find(
-    (one) =>
-      one.publishedAt <= publishedAt &&
-      `${note.source.fr}, `.startsWith(`${one.title.fr}, `) &&
-      note.perimeter.fr.includes(formatPartialDate(one.asOf, 'fr')),
-  );
+  const entry = entriesOf(content).find((one) => one.key === 'cohort');
+  if (entry?.cohortId) return cohorts.find((one) => one.id === entry.cohortId);
+  return entry && cohorts.find((one) => one.publishedAt <= publishedAt && isFormerlyNoted(one, entry.note));
+}
+
+/** An edition of release 0.11 or earlier names its cohort only in its note: by its title, and by its reference date. */
+function isFormerlyNoted({ title, asOf }: Cohort, { source, perimeter }: Note): boolean {
+  return `${source.fr}, `.startsWith(`${title.fr}, `) && perimeter.fr.includes(formatPartialDate(asOf, 'fr'));
 }
 
 /** For each cohort that a report in force shows, the year of the first one that did. */

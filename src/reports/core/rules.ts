@@ -154,6 +154,8 @@ export interface Measure {
   readonly isSparse?: boolean | undefined;
   /** For a figure of the directory: the perimeter's codes. Editions without it counted the whole directory, by other rules. */
   readonly countedIn?: string | undefined;
+  /** For the number of champions: their cohort's id. Editions up to 0.11 have none. */
+  readonly cohortId?: string;
   /** Last year's value would say nothing of a change, and is left out. */
   readonly isIncomparable?: boolean | undefined;
   /** The like-for-like change, shown wherever last year's total is. */
