@@ -124,10 +124,14 @@ export const ruleWords = {
 } as const;
 
 /** « Fonds levés sur 2 ans : plus de 10 000 000 € ou 20 000 000 €, selon la source ». */
-export function criterionText({ fact, op, thresholds, test, label }: Criterion, lang: Lang): string {
+export function criterionText(
+  { fact, op, thresholds, test, label }: Criterion,
+  lang: Lang,
+  afterName: string = ruleWords.colon[lang],
+): string {
   if (test) return label?.[lang] ?? factText(fact, lang);
   const { unit } = metricOf(fact);
-  const name = factText(fact, lang) + ruleWords.colon[lang];
+  const name = factText(fact, lang) + afterName;
   if (!thresholds) return name + { fr: 'seuil non connu', en: 'threshold not known' }[lang];
   const values = thresholds
     .map((one) => valueText(one.value, unit, lang))

@@ -7,6 +7,7 @@ import type { FactName } from '../metrics/catalogue.rules.ts';
 import type { Measure } from '../metrics/measure.rules.ts';
 import { factText, knownText } from '../metrics/messages.ts';
 import { criterionText } from '../rule-sets/messages.ts';
+import type { Criterion } from '../rule-sets/rule-set.rules.ts';
 import { distanceText, outcomeNames, selectionWords, verdictNames } from './messages.ts';
 import { resultWords } from './result.messages.ts';
 import type { ResultRow, TrackResult } from './result.rules.ts';
@@ -77,14 +78,14 @@ export function TrackTable({ lang, id, result, rows, company, measure }: Props):
 
 function rulesText({ track, isRankSecret }: TrackResult, lang: Lang): string {
   const w = inLang(selectionWords, lang);
-  const conditions = track.criteria.map((one) => {
-    const text = criterionText(one, lang);
+  const by = track.ranking?.by;
+  const own = track.criteria.find((one) => one.fact === by && !one.test);
+  const condition = (one: Criterion): string => {
+    const text = criterionText(one, lang, one === own ? ', ' : undefined);
     return one.alternative ? `${text} (${w.alternative.toLowerCase()} ${one.alternative})` : text;
-  });
-  const fact = track.ranking && factText(track.ranking.by, lang);
-  const own = conditions.find((text) => fact && text.startsWith(fact + w.colon));
-  const ranking = fact && resultWords.rankedBy[lang] + w.colon + (own?.replace(w.colon, ', ') ?? fact);
-  const others = conditions.filter((text) => text !== own);
+  };
+  const ranking = by && resultWords.rankedBy[lang] + w.colon + (own ? condition(own) : factText(by, lang));
+  const others = track.criteria.filter((one) => one !== own).map(condition);
   return [ranking, ...others, isRankSecret && w.secretRank].filter(Boolean).join(' · ');
 }
 

@@ -44,8 +44,7 @@ export function sittingFrame(props: Props): Pick<PageOptions, 'heading' | 'actio
   const { assembly, plannedAt, state, standing, members } = sitting;
   const at = plannedAt ?? openedAt(sitting);
   const when = at ? formatInstant(at, lang) : noDate(sitting, w);
-  const rehearsal = !/essai|répétition/.test(sitting.title.fr) && w.rehearsal;
-  const fictitious = standing === 'rehearsal' ? rehearsal : members === 'fictitious' && w.fictitious;
+  const fictitious = standing === 'rehearsal' ? w.rehearsal : members === 'fictitious' && w.fictitious;
   return {
     heading: {
       state: (

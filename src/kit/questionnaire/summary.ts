@@ -103,16 +103,31 @@ export function questionnaireSummary(
   const items = stored.items.map((one) =>
     one.kind === 'question' ? withAgeNeed(one, stored, allowsFounders) : one,
   );
-  const asked = { ...stored, items };
-  // In the order of the differences: each item, then its columns, which are named after their table.
-  const prefixes = asked.items.flatMap((item) => [
-    '',
-    ...(item.kind === 'rows' ? item.columns.map(() => `${item.label[lang]}, `) : []),
-  ]);
-  return questionnaireDifferences(emptyQuestionnaire, asked, ownFields).map(({ where, now }, rank) => ({
-    label: `${prefixes[rank] ?? ''}${where[lang]}`,
-    value: now?.[lang].replace(`${where[lang]}\n`, '') ?? '',
-  }));
+  const fields = testableFields(items, ownFields);
+  const entry = (item: Item, prefix = ''): { label: string; value: string } => {
+    const details = itemDetails(item, fields, lang);
+    return item.kind === 'note'
+      ? { label: kindNames.note[lang], value: [item.label[lang], ...details].join('\n') }
+      : { label: prefix + item.label[lang], value: details.join('\n') };
+  };
+  return [
+    ...items.flatMap((item) => [
+      entry(item),
+      ...(item.kind === 'rows' ? item.columns.map((column) => entry(column, `${item.label[lang]}, `)) : []),
+    ]),
+    ...stored.rules.map((rule) => ({
+      label: fillingWords.eligibility[lang],
+      value: ruleText(rule, fields, lang),
+    })),
+  ];
+}
+
+function ruleText(
+  { when, message }: Questionnaire['rules'][number],
+  fields: readonly Field[],
+  lang: Lang,
+): string {
+  return `${summaryWords.ineligibleIf[lang](conditionText(when, fields, lang))}\n${message[lang]}`;
 }
 
 /** Each item and rule that was added, changed or removed, then the order if it differs. */
@@ -129,11 +144,9 @@ export function questionnaireDifferences(
       );
       return [item.key, { where: item.kind === 'note' ? kindNames.note : item.label, text }] as const;
     });
-    const rules = one.rules.map(({ key, when, message }) => {
-      const text = inBothLanguages(
-        (lang) => `${summaryWords.ineligibleIf[lang](conditionText(when, fields, lang))}\n${message[lang]}`,
-      );
-      return [key, { where: fillingWords.eligibility, text }] as const;
+    const rules = one.rules.map((rule) => {
+      const text = inBothLanguages((lang) => ruleText(rule, fields, lang));
+      return [rule.key, { where: fillingWords.eligibility, text }] as const;
     });
     return new Map([...items, ...rules]);
   };

@@ -162,6 +162,14 @@ export const dossierWords = {
 } as const;
 
 /** The rooms of the file. */
+export const stepNames = {
+  territory: { fr: 'Territoire', en: 'Territory' },
+  plan: { fr: 'Projet', en: 'Project' },
+  support: { fr: 'Soutiens', en: 'Support' },
+  answers: { fr: 'Réponses', en: 'Answers' },
+  documents: { fr: 'Documents', en: 'Documents' },
+} as const;
+
 export const dossierNavWords = {
   overview: { fr: 'Vue d’ensemble', en: 'Overview' },
   territory: { fr: '1 Territoire', en: '1 Territory' },

@@ -12,7 +12,13 @@ export interface ThreadFigure {
     readonly text: string;
     readonly perimeter: string;
     readonly asOf: PartialDate | null;
-    readonly source: { readonly name: string; readonly url: string | null } | null;
+    readonly source: {
+      readonly name: string;
+      readonly url: string | null;
+      /** The two parts of its name, which a filed version does not keep apart. */
+      readonly publisher?: string;
+      readonly title?: string;
+    } | null;
   }[];
 }
 

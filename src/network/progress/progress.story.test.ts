@@ -136,7 +136,7 @@ for (const baseline of ['frozen by the decision', 'taken from the dossier'])
       page.lacks('1 915', auditWords.apart);
       page.row(auditWords.figures, jobs).shows('1 455', '1 515', '1 600', figureWords.missed);
       page.row(auditWords.figures, companies).shows('30', auditWords.same);
-      const notMeasured = filled(figureWords.notMeasuredSince, '2026');
+      const notMeasured = filled(figureWords.notMeasuredSince, '2026', false);
       page.row(auditWords.figures, directoryIndicators.other_jobs).shows('400', notMeasured);
       assert.equal(typed.length, 6);
       for (const row of page.rows(auditWords.figures).slice(2, 8)) row.shows(notMeasured);

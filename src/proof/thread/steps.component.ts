@@ -37,6 +37,8 @@ function publishedFigures({ candidature, published }: Thread, lang: Lang): Threa
       source: figure.source && {
         name: `${figure.source.publisher}, ${figure.source.title[lang]}`,
         url: figure.source.url,
+        publisher: figure.source.publisher,
+        title: figure.source.title[lang],
       },
     }));
     return [{ name: name[lang], criterion, path: figureAddress(found.indicator), values }];
@@ -47,10 +49,10 @@ function sourceStep({ territory }: Thread, figures: readonly ThreadFigure[], lan
   const w = inLang(threadWords, lang);
   const sources = figures.flatMap(({ values }) => values.flatMap((one) => one.source ?? []));
   const list = addressIn(lang, territory ? scopedPath('territory', territory, '/sources') : '/sources');
-  const items = [...new Map(sources.map((one) => [one.name, one])).values()].map(({ name, url }): Item => {
-    const [publisher = name, ...title] = name.split(', ');
+  const items = [...new Map(sources.map((one) => [one.name, one])).values()].map((source): Item => {
+    const { name, url, publisher = name, title = '' } = source;
     const details = url === null ? [w.noPage] : [];
-    return { id: name, title: publisher, value: title.join(', '), details, href: url ?? list, from: [] };
+    return { id: name, title: publisher, value: title, details, href: url ?? list, from: [] };
   });
   return { name: 'source', items, empty: w.noSource };
 }

@@ -3,7 +3,7 @@ import { hasClosed } from '#intake/public.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Stage } from '#kit/ui/record/stages.tsx';
-import { dossierNavWords } from '../../core/dossier.messages.ts';
+import { stepNames } from '../../core/dossier.messages.ts';
 import { isFiledAtOffice } from '../../model/office-application.rules.ts';
 import { draftDeadline } from '../candidatures/deadline.queries.ts';
 import { deskStages, recordedSteps } from '../candidatures/desk.component.tsx';
@@ -13,7 +13,6 @@ import type { Candidature } from '../candidatures/queries.ts';
 import { stageWords } from './messages.ts';
 import { draftProgress } from './progress.queries.ts';
 import { firstLeft, readSteps } from './steps.component.ts';
-import type { StepKey } from './steps.rules.ts';
 import { inCandidature } from './tabs.component.tsx';
 
 const stageStates = { todo: 'to-come', warning: 'current', error: 'current', success: 'done' } as const;
@@ -23,16 +22,15 @@ export async function draftStages(asked: Visit, draft: Candidature): Promise<Sta
   const visit = inCandidature(asked, draft);
   const { ctx, lang, href } = visit;
   const steps = await readSteps(visit, draft, await draftProgress(ctx, draft));
-  const name = (key: StepKey): string => dossierNavWords[key][lang].replace(/^\d /, '');
   return [
     ...steps.map(({ key, tone, status, action }) => ({
-      label: name(key),
+      label: stepNames[key][lang],
       detail: status,
       state: stageStates[tone],
       href: href(action.path),
     })),
     {
-      label: name('documents'),
+      label: stepNames.documents[lang],
       ...(await filingStage(visit, draft, firstLeft(steps) === null)),
       href: href(`/candidatures/${draft.slug}/dossier/verification`),
     },

@@ -38,7 +38,9 @@ function changeText({ change, before, after }: ComparedFigure, lang: Lang): stri
   const w = inLang(words, lang);
   if (change.kind === 'apart') return `${w.apart} (${change.why.map((one) => w[one]).join(', ')})`;
   if (change.kind === 'not_measured')
-    return change.since ? w.notMeasuredSince(formatPartialDate(change.since, lang)) : w.notMeasured;
+    return change.since
+      ? w.notMeasuredSince(formatPartialDate(change.since, lang), change.since.length === 10)
+      : w.notMeasured;
   if (change.kind !== 'changed') return w[change.kind];
   if (before?.hasBrackets || after?.hasBrackets)
     return `${w.by(signedText(change.by, lang))} ${w.betweenFloors}`;

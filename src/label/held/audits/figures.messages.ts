@@ -1,8 +1,8 @@
 export const figureWords = {
   notMeasured: { fr: 'non mesuré depuis le dossier', en: 'not measured since the application' },
   notMeasuredSince: {
-    fr: (date: string) => `non mesuré depuis ${/^\d+(er)?\s/.test(date) ? 'le ' : ''}${date}`,
-    en: (date: string) => `not measured since ${date}`,
+    fr: (date: string, isDay: boolean) => `non mesuré depuis ${isDay ? 'le ' : ''}${date}`,
+    en: (date: string, _isDay: boolean) => `not measured since ${date}`,
   },
   DEFINITION: { fr: 'définitions différentes', en: 'different definitions' },
   betweenFloors: { fr: 'avec les tranches à leur minimum', en: 'with brackets at their lower end' },

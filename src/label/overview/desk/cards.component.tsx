@@ -11,7 +11,7 @@ import { Card, CardColumns, CardRows } from '#kit/ui/record/card.tsx';
 import { FigureRow, type RowFigure } from '#kit/ui/record/figure-row.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { Logo } from '#register/parts.tsx';
-import { figureText } from '../../candidature/dossier/figures/figure.component.tsx';
+import { figureText, precisionText } from '../../candidature/dossier/figures/figure.component.tsx';
 import { letterAddress } from '../../candidature/dossier/pieces/slots.component.tsx';
 import { laterVoteWords } from '../../candidature/filing/later-votes.messages.ts';
 import { langOf, textIn } from '../../candidature/letters/model/rules.ts';
@@ -94,9 +94,7 @@ function rowFigure({ name, criterion, own, others }: ComparedFigure, version: st
   const unit = /[€%$]/.test(own.unit.fr) ? own.unit : { fr: '', en: '' };
   const exact = (value: number): string => figureText({ value, unit, precision: 'exact', text: null }, lang);
   const value = exact(own.value);
-  const precision = figureText({ ...own, unit }, lang)
-    .replace(value, '')
-    .trim();
+  const precision = precisionText(own, lang).trim();
   const side = others && sideOfMedian(own, others.median);
   const day = own.asOf && w.inYear(own.asOf.slice(0, 4));
   return {

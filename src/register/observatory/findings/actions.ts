@@ -1,4 +1,5 @@
 // The journal is public and a key can tell what a private list says, so no entry names a finding.
+
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
@@ -9,6 +10,7 @@ import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { registerPermissions } from '#register/actors/core/permissions.ts';
 import { owned, territoryOf } from '#register/actors/core/territory.queries.ts';
+import { figuresOf } from './kept.rules.ts';
 import { type Finding, inBoth, sentenceOf } from './model/finding.rules.ts';
 import { type Title, withTitle } from './title.rules.ts';
 
@@ -33,7 +35,8 @@ function insertLast(
   title: Title | null,
   isEdit: boolean,
 ): Promise<unknown> {
-  const lastRead = inBoth((lang) => sentenceOf(withTitle(finding, title), lang));
+  const sentence = inBoth((lang) => sentenceOf(withTitle(finding, title), lang));
+  const lastRead = { ...sentence, figures: figuresOf(finding) };
   return sql`insert into register.kept_finding (id, territory_id, key, position, last_read, rewording)
     select ${newId(ctx.now())}::uuid, ${territoryOf(ctx)}, ${finding.key}, coalesce(max(position), 0) + 1,
       ${JSON.stringify(lastRead)}::jsonb, ${title && JSON.stringify(title)}::jsonb

@@ -13,9 +13,12 @@ export function pictureFilePath(key: string): string {
   return `${publicFindingPath(key)}?format=png`;
 }
 
+/** How a finding read when it was kept. Release 0.11 stored no `figures`. */
+export type LastRead = Said & { readonly figures?: string | undefined };
+
 export interface KeptRow {
   readonly key: string;
-  readonly lastRead: Said;
+  readonly lastRead: LastRead;
   readonly title: Title | null;
   /** Read for a weakness only. */
   readonly isPublished: boolean;
@@ -42,9 +45,14 @@ export function checkKept(row: KeptRow, proposals: readonly Finding[]): KeptFind
 }
 
 /** Publishing the champions renames the leading companies, which changes nothing if their number and their share stay. */
-export function saysOtherwise(finding: Finding, lastRead: Said, lang: Lang): boolean {
-  const said = (text: string): string => (finding.kind === 'champions' ? String(text.match(/\d+/g)) : text);
-  return said(sentenceOf(finding, lang)) !== said(lastRead[lang]);
+export function figuresOf({ kind, values }: Finding): string | undefined {
+  return kind === 'champions' ? `${values['count']?.fr} ${values['share']?.fr}` : undefined;
+}
+
+export function saysOtherwise(finding: Finding, lastRead: LastRead, lang: Lang): boolean {
+  return lastRead.figures
+    ? lastRead.figures !== figuresOf(finding)
+    : sentenceOf(finding, lang) !== lastRead[lang];
 }
 
 export function isShownTo(audience: Audience, { finding, withdrawal, isPublished }: KeptFinding): boolean {

@@ -6,7 +6,7 @@ import { type ChainCounts, chainFinding } from './chain.rules.ts';
 import { championsFinding } from './champions.rules.ts';
 import { cooperationFinding } from './cooperation.rules.ts';
 import { growthFinding } from './growth.rules.ts';
-import { bestThree, checkKept, saysOtherwise } from './kept.rules.ts';
+import { bestThree, checkKept, figuresOf, saysOtherwise } from './kept.rules.ts';
 import { type Finding, sentenceOf } from './model/finding.rules.ts';
 import { remarkText } from './model/shown.rules.ts';
 import { type Title, titleFaults, titleOf } from './title.rules.ts';
@@ -47,7 +47,11 @@ test('naming the leading companies as champions is no change, unless a figure mo
   const leading = Array(5).fill(15);
   const others = Array(5).fill(5);
   const unnamed = only(jobs([], [...leading, ...others], false));
-  const lastRead = { fr: sentenceOf(unnamed, 'fr'), en: sentenceOf(unnamed, 'en') };
+  const lastRead = {
+    fr: sentenceOf(unnamed, 'fr'),
+    en: sentenceOf(unnamed, 'en'),
+    figures: figuresOf(unnamed),
+  };
   assert.equal(saysOtherwise(only(jobs(leading, others)), lastRead, 'fr'), false);
   assert.equal(saysOtherwise(only(jobs(leading, [...others, 5])), lastRead, 'fr'), true);
 });

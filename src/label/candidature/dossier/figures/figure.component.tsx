@@ -33,7 +33,7 @@ const precisions = {
   more_than: { fr: 'plus de ', en: 'more than ' },
 } as const;
 
-function precisionText(
+export function precisionText(
   { precision, isMinimum }: Pick<SaidFigure, 'precision' | 'isMinimum'>,
   lang: Lang,
 ): string {
