@@ -65,6 +65,8 @@ export interface Figure {
   readonly definition?: string;
   /** The codes of the places to which that calculation was limited. */
   readonly places?: readonly string[];
+  /** Its perimeter without those codes. */
+  readonly shortPerimeter?: Said;
   /** The reason, once it is withdrawn. */
   readonly withdrawn?: string;
 }

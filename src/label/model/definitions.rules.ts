@@ -54,7 +54,7 @@ export function followedCount(
     : count === 'actors' || targets.some((one) => !one.isLocal);
   return {
     code: isWhole ? whole.followed : countDefinitions[count],
-    places: filed && filedAs ? countedPlaces(filed) : [],
+    places: filed && filedAs ? [...(filed.places ?? formerCount(filed, count)?.places ?? [])] : [],
     filedAs,
   };
 }
@@ -69,19 +69,30 @@ const networkDefinitions = new Map([
   ['organisations', 'listed'],
 ]);
 
-/**
- * Null for a typed figure. Earlier releases stored no code: their counts are known by the id or the source that Totem gave them.
- * No migration can add it, since a filed version's hash is published, and an earlier release's file can still be imported.
- */
-export function definitionOf({ definition, id, source }: DepositFigure, count: Count | null): string | null {
-  if (definition) return definition;
-  const [origin, measure = ''] = id.split('/');
-  if (origin === 'network') return (source?.url && networkDefinitions.get(measure)) || null;
-  const isCount = source && /, Compté dans /.test(source.name) && /\/acteurs(\?|$)/.test(source.url ?? '');
-  return count && isCount ? wholeDefinitions[count].filed : null;
+interface FiledCount {
+  readonly code: string;
+  readonly places: readonly string[];
 }
 
-/** A count of release 0.11 or earlier, or from another site, has its places only in its perimeter: « Sète (34301) ». */
-function countedPlaces({ places, perimeter }: DepositFigure): string[] {
-  return [...(places ?? perimeter.fr.match(/(?<=\()\d[\dAB]{1,8}(?=\))/g) ?? [])];
+/** Null for a typed figure. */
+export function definitionOf(figure: DepositFigure, count: Count | null): string | null {
+  return figure.definition || (formerCount(figure, count)?.code ?? null);
+}
+
+/**
+ * A count of release 0.11 or earlier has its places only in its perimeter, « Sète (34301) ». The oldest have no code either, and are known
+ * by their id or their source. An audit must count the same again, and no migration can add these: a filed version's hash is published.
+ */
+function formerCount(
+  { definition, id, source, perimeter }: DepositFigure,
+  count: Count | null,
+): FiledCount | null {
+  const [origin, measure = ''] = id.split('/');
+  const isCount = source && /\/acteurs(\?|$)/.test(source.url ?? '') && /, Compté dans /.test(source.name);
+  const inferred =
+    origin === 'network'
+      ? source?.url && networkDefinitions.get(measure)
+      : count && isCount && wholeDefinitions[count].filed;
+  const code = definition || inferred;
+  return code ? { code, places: perimeter.fr.match(/(?<=\()\d[\dAB]{1,8}(?=\))/g) ?? [] } : null;
 }

@@ -37,6 +37,8 @@ export interface DepositContent {
   readonly organiser?: string;
   /** The places that it covers, by name and code. Absent before release 0.9, and where it names none. */
   readonly territory?: readonly string[];
+  /** The same by name alone. Absent before release 0.12. */
+  readonly placeNames?: readonly string[];
   /** The project in a few sentences. An empty English text stands for the French one. Absent before release 0.9, and where there is none. */
   readonly summary?: Said;
   /** The data of its first page, which may be empty. Absent before release 0.11. */
@@ -88,6 +90,8 @@ export interface DepositFigure {
   readonly definition?: string;
   /** The codes of the places to which that count was limited. */
   readonly places?: readonly string[];
+  /** Its perimeter without those codes. Both are absent before release 0.12. */
+  readonly shortPerimeter?: Said;
   /** A count that is a floor, and says « au moins ». Versions filed before release 0.9 lack it, and keep their « plus de ». */
   readonly isMinimum?: true;
   /** The remark of a figure that was entered for this dossier. */
@@ -135,11 +139,12 @@ export interface DepositRecommendation {
 
 /** The version that filing this draft makes, at this moment; `attests` is the sentence its depositor agreed to. */
 export function depositOf(draft: DraftToFreeze, number: number, at: Date, attests: string): DepositContent {
-  const { candidature, carrier, title, call, territory = [], summary } = draft;
+  const { candidature, carrier, title, call, territory = [], placeNames, summary } = draft;
   return {
     ...{ format: 'totem-deposit-1', candidature, number, at: at.toISOString() },
     ...{ call: { slug: call.slug, version: call.version }, carrier, title },
     ...(territory.length > 0 && { territory }),
+    ...(placeNames?.length && { placeNames }),
     ...(summary && { summary }),
     ...frozenPart(draft),
     attests,
@@ -162,6 +167,7 @@ export interface DraftToFreeze {
   readonly carrier: string;
   readonly title: Said;
   readonly territory?: readonly string[];
+  readonly placeNames?: readonly string[];
   readonly summary?: Said | null;
   readonly overview?: readonly AnswerBlock[];
   readonly call: { readonly slug: string; readonly version: number; readonly content: CallContent };

@@ -1,11 +1,6 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import type { AnswerBlock } from './rich-answer.rules.ts';
 
-/** Codes of places are left to the notes. */
-export function withoutCodes(places: string): string {
-  return places.replace(/ \((?:\d{2,9}|2[AB]\d{0,3})\)/g, '');
-}
-
 /** What a first page says, one line for each block. Dates are left out: they change each day while it says the same. */
 export function overviewLines(overview: readonly Pick<AnswerBlock, Lang>[], lang: Lang): string[] {
   return overview.map((block) => {

@@ -31,10 +31,17 @@ export async function territoryCodes(ctx: Pick<Ctx, 'db'>, candidatureId: string
   return rows.map((one) => one.code);
 }
 
-/** The same places, each by name and code. */
-export async function territoryNames(ctx: Pick<Ctx, 'db'>, candidatureId: string): Promise<string[]> {
-  return (await territoryCodes(ctx, candidatureId)).map((code) => {
-    const place = findTerritory(code);
-    return place ? perimeterText([place]) : code;
-  });
+/** The same places by name and code, and by name alone. */
+export async function namedPlaces(
+  ctx: Pick<Ctx, 'db'>,
+  candidatureId: string,
+): Promise<Record<'territory' | 'placeNames', string[]>> {
+  const places = (await territoryCodes(ctx, candidatureId)).map((code) => ({
+    code,
+    place: findTerritory(code),
+  }));
+  return {
+    territory: places.map(({ code, place }) => (place ? perimeterText([place]) : code)),
+    placeNames: places.map(({ code, place }) => place?.name ?? code),
+  };
 }

@@ -135,6 +135,8 @@ function fileFigureOf({ indicator, figure }: CitedFigure): FileFigure {
     unit: figure.unit ?? indicator.unit,
     ...(definition && { definition }),
     perimeter,
+    ...(figure.places && { places: [...figure.places] }),
+    ...(figure.shortPerimeter && { shortPerimeter: figure.shortPerimeter }),
     note,
     asOf,
     mark,

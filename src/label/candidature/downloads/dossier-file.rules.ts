@@ -63,6 +63,11 @@ const figure = z
       .regex(/^[a-z_]{1,40}$/)
       .exactOptional(),
     perimeter: said,
+    places: z
+      .array(z.string().regex(/^[\dA-Z]{2,9}$/))
+      .max(1000)
+      .exactOptional(),
+    shortPerimeter: said.exactOptional(),
     // A count of the directory says here how many companies it covers.
     note: said.nullable(),
     asOf: date,

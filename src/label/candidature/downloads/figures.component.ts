@@ -5,7 +5,6 @@ import { type BlockPart, blockPart } from '#kit/pdf/designed-document.ts';
 import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
 import type { CallContent, CallIndicator } from '../../model/call-content.rules.ts';
 import type { DepositFigure, Frozen } from '../../model/deposit-content.rules.ts';
-import { withoutCodes } from '../../model/overview.rules.ts';
 import { exportedFigure } from '../dossier/figures/figure.component.tsx';
 import { downloadWords } from './messages.ts';
 
@@ -128,8 +127,7 @@ export class PrintedFigures {
   }
 
   #perimeter(figure: DepositFigure): string {
-    const perimeter = figure.perimeter[this.#lang];
-    return this.#isCounted(figure) ? withoutCodes(perimeter) : perimeter;
+    return ((this.#isCounted(figure) && figure.shortPerimeter) || figure.perimeter)[this.#lang];
   }
 
   #note(figure: DepositFigure): string {

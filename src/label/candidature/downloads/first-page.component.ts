@@ -1,7 +1,6 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { type DocumentPart, inRows } from '#kit/pdf/designed-document.ts';
 import { labelRequestWords } from '../../core/label-request.messages.ts';
-import { withoutCodes } from '../../model/overview.rules.ts';
 import { langOf, textIn } from '../letters/model/rules.ts';
 import { dataBlock, type Printing } from './answer-blocks.component.ts';
 import { downloadWords } from './messages.ts';
@@ -15,7 +14,7 @@ export function firstPage({ content, call }: PrintedDossier, printing: Printing)
   const { lang } = printing;
   const w = inLang(downloadWords, lang);
   const { summary, label, carrier, territory = [], overview = [] } = content;
-  const places = territory.map(withoutCodes);
+  const places = content.placeNames ?? territory;
   const lead = [
     w.applies(carrier, call.name[lang]),
     label && labelRequestWords.askedIs[lang](label.name[lang]),

@@ -42,11 +42,19 @@ export async function draftVersion(visit: Visit): Promise<DossierVersion> {
   const candidature = await ownDossier(visit);
   if (candidature.standing === 'historical') throw new Stop('NOT_FOUND');
   const { toFreeze } = await readFiling(visit.ctx, candidature);
-  const { title, carrier, call, territory = [], summary } = toFreeze;
+  const { title, carrier, call, territory = [], placeNames = [], summary } = toFreeze;
   return {
     candidature,
     deposit: null,
-    content: { ...frozenPart(toFreeze), title, carrier, call, territory, ...(summary && { summary }) },
+    content: {
+      ...frozenPart(toFreeze),
+      title,
+      carrier,
+      call,
+      territory,
+      placeNames,
+      ...(summary && { summary }),
+    },
   };
 }
 

@@ -22,7 +22,8 @@ import { bySupporter } from '../letters/supporters/queries.ts';
 /** A version of an application, cut down to what its reader may see. */
 export interface DossierVersion {
   readonly candidature: Candidature;
-  readonly content: Frozen & Pick<DepositContent, 'title' | 'carrier' | 'call' | 'territory' | 'summary'>;
+  readonly content: Frozen &
+    Pick<DepositContent, 'title' | 'carrier' | 'call' | 'territory' | 'placeNames' | 'summary'>;
   /** Null for the draft. */
   readonly deposit: Deposit | null;
   /** The variant of the stored files, where experts have their own. */

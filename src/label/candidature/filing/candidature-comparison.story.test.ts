@@ -6,6 +6,7 @@ import {
   presentFigure,
   takeCount,
 } from '../../../../test/harness/figure-steps.ts';
+import { storedRow } from '../../../../test/harness/stored.ts';
 import { fileEverything, openDraft } from '../../../../test/harness/territories.ts';
 import { story } from '../../../../test/harness/world.ts';
 import { gridWords } from '../dossier/figures/messages.ts';
@@ -96,4 +97,10 @@ story('a count tells nobody else where a file is prepared, and is filed like any
   );
   const filed = await lead.get(await fileEverything(lead, secret));
   assert.match(filed.text, /Grenoble \(38185\)\. Source : Annuaire/);
+  const { id } = await storedRow(world, 'label.candidature', { slug: secret.split('/').at(-1) });
+  const { content } = await storedRow(world, 'label.deposit', { candidature_id: id });
+  assert.partialDeepStrictEqual(content, {
+    placeNames: ['Grenoble'],
+    figures: [{ figure: { given: { places: ['38185'], shortPerimeter: { fr: 'Grenoble' } } } }],
+  });
 });

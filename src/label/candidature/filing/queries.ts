@@ -26,7 +26,7 @@ import { chosenLabel } from '../../model/label-request.rules.ts';
 import type { Plan } from '../../model/plan.rules.ts';
 import { filedQuestionnaire } from '../../model/questionnaire.rules.ts';
 import { type AnswerBlock, blocksOf, planPrefix, type RichAnswer } from '../../model/rich-answer.rules.ts';
-import { territoryNames } from '../candidatures/corrections.queries.ts';
+import { namedPlaces } from '../candidatures/corrections.queries.ts';
 import { findDeposit, lastDeposit } from '../candidatures/deposits.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { renewalDeadline } from '../candidatures/renewal.queries.ts';
@@ -129,7 +129,7 @@ export async function readWrittenPart(
       candidature: candidature.slug,
       carrier: candidature.carrier,
       title: candidature.title,
-      territory: await territoryNames(ctx, candidature.id),
+      ...(await namedPlaces(ctx, candidature.id)),
       summary: await projectSummary(ctx, candidature),
       call: { slug, version, content },
       answers,
@@ -199,6 +199,7 @@ export function frozenFigure({ indicator, figure }: CitedFigure): DepositFigure 
     mark,
     ...(figure.definition && { definition: figure.definition }),
     ...(figure.places && { places: figure.places }),
+    ...(figure.shortPerimeter && { shortPerimeter: figure.shortPerimeter }),
     ...(isCountedMinimum(figure) && { isMinimum: true }),
   };
 }

@@ -9,7 +9,6 @@ import { headerRows, placedCells, type RichTable } from '#kit/formats/rich-table
 import { richParts } from '#kit/formats/rich-text.ts';
 import { type CallContent, repeatsItsName } from '../../model/call-content.rules.ts';
 import type { Frozen } from '../../model/deposit-content.rules.ts';
-import { withoutCodes } from '../../model/overview.rules.ts';
 import type { RichAnswer } from '../../model/rich-answer.rules.ts';
 import { exportedFigure } from '../dossier/figures/figure.component.tsx';
 import { PrintedFigures } from '../downloads/figures.component.ts';
@@ -30,7 +29,7 @@ export function figuresProposal(call: CallContent, draft: Frozen, lang: Lang): P
       unit: null,
       text: exportedFigure(figure, lang),
     } as const,
-    note: `${withoutCodes(figure.perimeter[lang])}, ${formatPartialDate(figure.asOf, lang)}`,
+    note: `${(figure.shortPerimeter ?? figure.perimeter)[lang]}, ${formatPartialDate(figure.asOf, lang)}`,
   }));
   const [title] = items.map(({ label, value }) => labelled(label, value.text, lang));
   if (title === undefined) return [];

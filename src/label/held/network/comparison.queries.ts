@@ -82,7 +82,7 @@ async function sideOf(
   };
 }
 
-/** The figures of the version filed when the label was given. A perimeter that is the carrier’s own territory is said alike for all. */
+/** The figures of the version filed when the label was given. Two counts are alike under one code, as in an audit, and so are two figures typed for the carrier itself. */
 async function filedFigures(
   ctx: Ctx,
   { id, carrier }: Candidature,
@@ -92,8 +92,8 @@ async function filedFigures(
   return new Map(
     (copy?.figures ?? []).flatMap(({ indicator, figure }) => {
       if (!('given' in figure)) return [];
-      const { value, unit, perimeter, asOf } = figure.given;
-      const own = perimeter.fr === carrier ? 'territoire du porteur' : perimeter.fr;
+      const { value, unit, perimeter, definition, asOf } = figure.given;
+      const own = definition ?? (perimeter.fr === carrier ? 'carrier' : perimeter.fr);
       return [[indicator, { value, unit: unit.fr, perimeter: own, asOf, edition }] as const];
     }),
   );

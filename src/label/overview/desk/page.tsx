@@ -11,7 +11,7 @@ import { Activity } from '#kit/ui/record/activity.tsx';
 import { Card } from '#kit/ui/record/card.tsx';
 import { PropertyList } from '#kit/ui/record/properties.tsx';
 import { personName } from '#people/public.ts';
-import { territoryNames } from '../../candidature/candidatures/corrections.queries.ts';
+import { namedPlaces } from '../../candidature/candidatures/corrections.queries.ts';
 import { deskFrame, NextStep, recordedSteps } from '../../candidature/candidatures/desk.component.tsx';
 import type { RecordedStep } from '../../candidature/candidatures/history.queries.ts';
 import { toTeamAndContact } from '../../candidature/candidatures/mailed.component.ts';
@@ -97,7 +97,7 @@ async function properties(visit: Visit, { file, call, request, deposit, session 
   const { ctx, lang, viewer } = visit;
   const w = inLang(instructionWords, lang);
   const { slug, contactId } = file;
-  const territory = deposit?.content.territory ?? (await territoryNames(ctx, file.id));
+  const territory = deposit?.content.territory ?? (await namedPlaces(ctx, file.id)).territory;
   const contact = contactId && ((await personName(ctx, [contactId])).get(contactId) ?? w.erased);
   const people = mayInstruct(viewer) && contact && (await contactsOf(visit, file));
   const list = [

@@ -256,7 +256,7 @@ export function figureOf(
 ): Figure {
   const { countedOn, publisher } = registerCountWords;
   const [id, day] = [newId(at), civilDay(at)];
-  const { perimeter, definition } = saidCount(count);
+  const { perimeter, shortPerimeter, definition } = saidCount(count);
   return {
     ...{ id, indicatorId, perimeter, note: definition, value: count.value, precision: count.precision },
     unit: count.counted === proposedCount(slug) ? null : countUnits[count.counted],
@@ -264,6 +264,7 @@ export function figureOf(
     ...{ asOf: day, mark: 'S', standing: 'equal' },
     definition: kindDefinitions[count.counted],
     places: count.territories.map(({ code }) => code),
+    shortPerimeter,
     source: {
       ...{ id, key: `registre-${id}`, publisher: publisher.fr },
       title: {

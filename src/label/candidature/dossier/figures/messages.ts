@@ -76,9 +76,8 @@ export const countUnits = {
 } as const;
 
 /** What was counted and where, in both languages: what a figure is never shown without. */
-export function saidCount(count: RegisterCount): { readonly definition: Said; readonly perimeter: Said } {
+export function saidCount(count: RegisterCount): Record<'definition' | 'perimeter' | 'shortPerimeter', Said> {
   const w = registerCountWords;
-  const names = count.territories.map((one) => `${one.name} (${one.code})`).join(', ');
   const definition =
     count.counted !== 'jobs'
       ? w[count.counted]
@@ -86,10 +85,18 @@ export function saidCount(count: RegisterCount): { readonly definition: Said; re
           fr: w.jobs.fr(count.year, count.known, count.all),
           en: w.jobs.en(count.year, count.known, count.all),
         };
-  const place = names === '' ? w.wholeRegister : { fr: names, en: names };
   // Every reader of a figure prints its perimeter, so what the count leaves out is said there.
   const large = count.counted === 'jobs' ? count.largeWithoutJobs : 0;
-  const perimeterIn = (lang: Lang): string =>
-    large > 0 ? `${place[lang]}, ${territoryWords.withoutLarge[lang](large)}` : place[lang];
-  return { definition, perimeter: { fr: perimeterIn('fr'), en: perimeterIn('en') } };
+  const perimeterOf = (names: readonly string[]): Said => {
+    const text = (lang: Lang): string => {
+      const place = names.join(', ') || w.wholeRegister[lang];
+      return large > 0 ? `${place}, ${territoryWords.withoutLarge[lang](large)}` : place;
+    };
+    return { fr: text('fr'), en: text('en') };
+  };
+  return {
+    definition,
+    perimeter: perimeterOf(count.territories.map(({ name, code }) => `${name} (${code})`)),
+    shortPerimeter: perimeterOf(count.territories.map(({ name }) => name)),
+  };
 }

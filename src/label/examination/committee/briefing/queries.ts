@@ -3,7 +3,7 @@ import { type MissedMark, missedMarks } from '#jury/public.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { answeredCall } from '../../../call/calls/queries.ts';
-import { territoryNames } from '../../../candidature/candidatures/corrections.queries.ts';
+import { namedPlaces } from '../../../candidature/candidatures/corrections.queries.ts';
 import { votesHeldBy } from '../../../candidature/filing/filed-version.queries.ts';
 import type { CallIndicator } from '../../../model/call-content.rules.ts';
 import type { DepositContent } from '../../../model/deposit-content.rules.ts';
@@ -58,7 +58,7 @@ export async function readBriefing(ctx: Ctx, jury: ReviewedJurySession): Promise
     dossiers.push({
       ...row,
       request: present(requests.get(row.id), 'a ranked dossier has its request'),
-      places: await territoryNames(ctx, row.id),
+      places: (await namedPlaces(ctx, row.id)).territory,
       filed: await filedFigures(ctx, row.id),
       missed: missedMarks(row, passMarksOf(jury.content)),
       reasons: given.length > 0 ? reasonsAmong({ jury, reviews, names }, row.id) : [],
