@@ -54,11 +54,13 @@ export class PreparedStatements {
     let keep = false;
     try {
       const values = parameters.map((value, index) => this.#text(value, statement.parameterTypes[index]));
-      const started = performance.now();
+      const started = process.threadCpuUsage();
       const bytes = await this.#send(bind(statement.name, values), serialize.execute({}));
       statement.runs += 1;
       const wasPlanned = statement.runs <= (parameters.length === 0 ? 1 : plannedRuns);
-      const isQuick = performance.now() - started < (wasPlanned ? slowWithPlanningMs : slowMs);
+      // Not the clock: on a busy host every statement would seem slow, and planning them again would add to the load.
+      const { user, system } = process.threadCpuUsage(started);
+      const isQuick = (user + system) / 1000 < (wasPlanned ? slowWithPlanningMs : slowMs);
       const answer = this.#read(bytes, statement);
       keep = isQuick && sql.length <= longestText;
       return answer;
