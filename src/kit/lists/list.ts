@@ -257,6 +257,8 @@ export interface List<Row> {
   readonly rows: readonly Row[] | RowReader<Row>;
   /** For a list too long to hold: the filtered rows, or those among them with these keys, a few at a time. */
   readonly batches?: (keys: ReadonlySet<string> | null) => AsyncIterable<readonly Row[]>;
+  /** For rows that hold only their names: the same, in their order, with the values of these columns. */
+  readonly withValues?: (rows: readonly Row[], columnIds: readonly string[]) => Promise<readonly Row[]>;
   /** With `batches`: the keys of the filtered rows, in order. */
   readonly keys?: () => Promise<readonly string[]>;
   /** With `batches`: the groups that the address asks for. The rows then come in their order. */

@@ -17,6 +17,8 @@ export interface Audience {
   readonly back: string;
   readonly recipients: readonly Recipient[];
   readonly fields: readonly MergeField[];
+  /** To call before a field is asked for a value. */
+  readValues?(fields: readonly MergeField[]): Promise<void>;
   readonly kept: KeptSelection;
 }
 
@@ -36,6 +38,8 @@ interface Options<Row> {
   readonly invitesOnce?: boolean;
   /** The function that the page calls too. */
   readonly load: (visit: Visit) => Promise<List<Row>>;
+  /** For a message, in place of `load`: the same list with `withValues`. */
+  readonly loadNames?: (visit: Visit) => Promise<List<Row>>;
 }
 
 interface ListRoute extends Route {
@@ -47,19 +51,23 @@ interface ListRoute extends Route {
 /** `<path>.xlsx` and `<path>.csv`. With `writers`, the application also mounts the form that writes to a selection. */
 export function listRoutes<Row>(
   path: string,
-  { readers, writers, invitesOnce, load }: Options<Row>,
+  { readers, writers, invitesOnce, load, loadNames = load }: Options<Row>,
 ): Route[] {
   const audience = async (visit: Visit): Promise<Audience> => {
-    const list = await load(visit);
+    const list = await loadNames(visit);
     if (!list.recipients) throw new Stop('FORBIDDEN');
-    const rows = await selectedRows(visit, list);
+    let rows = await selectedRows(visit, list);
     const recipients = await list.recipients(rows);
     assert(recipients.length === rows.length, 'a list gives one recipient for each row');
     return {
       listTitle: list.title,
       back: withParameters(list.path, queryParameters(readQuery(list, visit.url.searchParams, visit.lang))),
       recipients,
-      fields: mergeFields(list, rows, recipients),
+      fields: mergeFields(list, (rank) => present(rows[rank], 'a selected row'), recipients),
+      readValues: async (fields) => {
+        const ids = fields.map(({ id }) => id);
+        rows = (await list.withValues?.(rows, ids)) ?? rows;
+      },
       kept: keptSelection(visit, list, rows),
     };
   };
@@ -74,7 +82,7 @@ export function listRoutes<Row>(
 
 function mergeFields<Row>(
   list: List<Row>,
-  rows: readonly Row[],
+  rowAt: (rank: number) => Row,
   recipients: readonly Recipient[],
 ): MergeField[] {
   return dataColumns(list)
@@ -84,7 +92,7 @@ function mergeFields<Row>(
       const value: MergeField['value'] = (rank, lang) => {
         const own = recipients[rank]?.mergeValues ?? {};
         if (Object.hasOwn(own, column.id)) return own[column.id] ?? null;
-        return written[lang](present(rows[rank], 'a selected row'));
+        return written[lang](rowAt(rank));
       };
       return { id: column.id, head: column.head, value };
     });

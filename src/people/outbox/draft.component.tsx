@@ -14,7 +14,7 @@ import {
   placeholderOf,
   type TypedMessage,
   unknownFields,
-  usesField,
+  usedFields,
 } from './merge.rules.ts';
 import { paymentLinkLabel } from './payment-link.rules.ts';
 
@@ -96,7 +96,7 @@ export function draftFields(options: DraftOptions, lang: Lang): FormField<DraftV
     field.map((text) => text.trim(), String).check((text) => placeholderFault(text, options));
   const subject = (label: string): FormField<string> =>
     merged(ask.text(label, { max: subjectMax, isUntrimmed: true })).check(
-      (text) => link !== null && usesField(text, link, fields) && 'LINK_IN_SUBJECT',
+      (text) => link !== null && usedFields(text, fields).includes(link) && 'LINK_IN_SUBJECT',
     );
   const body = (label: string, hint?: string): FormField<string> =>
     merged(ask.markdown(label, { max: textMax, lines: 10, hint, isUntrimmed: true }));

@@ -56,6 +56,7 @@ import {
   linkingTo,
   otherLang,
   recipientFields,
+  usedFields,
 } from './merge.rules.ts';
 import { paymentLinkField } from './payment-link.rules.ts';
 import { languagesOf } from './queries.ts';
@@ -340,6 +341,8 @@ async function withMessages(
     link ?? (values.paymentLink && isReminder(audience.recipients, reminderChoice) ? payment : null);
   const { text, cards, links } = await readText(visit, source, values, event);
   const [whole, signature] = [ending ? endingWith(text, ending, fields) : text, await signatureOf(visit)];
+  const typed = [whole.main, whole.other].flatMap((one) => (one ? [one.subject, one.body] : []));
+  if (addressees.length > 0) await audience.readValues?.(typed.flatMap((one) => usedFields(one, fields)));
   const merged = compose(whole, addressees, fields, signature);
   const publicLink = (field: MergeField): MergeField =>
     event && field === link ? { ...field, value: (_rank, written) => event.publicUrl(written) } : field;

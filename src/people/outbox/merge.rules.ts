@@ -167,17 +167,16 @@ export function unknownFields(text: string, fields: readonly MergeField[]): stri
   return unknown.map((inside) => `{${inside}}`);
 }
 
-export function usesField(text: string, field: MergeField, fields: readonly MergeField[]): boolean {
-  return placeholdersIn(withSingleBraces(text)).some(
-    (inside) => readPlaceholder(inside, fields)?.field === field,
-  );
+export function usedFields(text: string, fields: readonly MergeField[]): MergeField[] {
+  const typed = new Set(placeholdersIn(withSingleBraces(text)));
+  return [...typed].flatMap((inside) => readPlaceholder(inside, fields)?.field ?? []);
 }
 
 /** Adds this field at the end of each version that lacks it. */
 export function endingWith(draft: Draft, field: MergeField, fields: readonly MergeField[]): Draft {
   const complete = ({ subject, body }: MailText): MailText => ({
     subject,
-    body: usesField(body, field, fields) ? body : `${body}\n\n${placeholderOf(field)}`,
+    body: usedFields(body, fields).includes(field) ? body : `${body}\n\n${placeholderOf(field)}`,
   });
   return { ...draft, main: complete(draft.main), other: draft.other && complete(draft.other) };
 }

@@ -95,3 +95,19 @@ onPeople('a team saves, reuses, changes and deletes its own templates', async (w
   const gone = await lead.send(changed.form(t.update), {});
   assert.deepEqual(gone.refusals(mailingRefusals), { _form: 'TEMPLATE_GONE' });
 });
+
+onPeople('each recipient gets their own values, for the columns that the text names', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const list = `Entreprise,Commune,Effectif 2025,Nom du contact,E-mail du contact
+Brume,Voiron,7,Jean Dupont,b@exemple.invalid
+Algolab,Meylan,12,Zoé Martin,a@exemple.invalid
+`;
+  await confirmImport(lead, await judgeList(lead, list));
+  const message = { subject: '{commune}', text: 'Bonjour,\n\n{name} : {headcount_2025}, {contact_email}' };
+  await lead.send((await lead.get(write)).form(w.send), message);
+  const sent = await outbox(world);
+  assert.deepEqual(sent.map(({ subject, body }) => `${subject} ${body.split('\n')[2]}`).sort(), [
+    'Meylan Algolab : 12, a@exemple.invalid',
+    'Voiron Brume : 7, b@exemple.invalid',
+  ]);
+});

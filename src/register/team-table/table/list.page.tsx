@@ -61,7 +61,14 @@ import { linkKeyType } from './links/rules.ts';
 import { contactStatusColumn, withContactStatus } from './mail-status.page.ts';
 import { type TableOrder, tableOrder } from './matching.queries.ts';
 import { tableWords } from './messages.ts';
-import { actorBatches, actorRecipients, listedIds, readActors, readTableYears } from './rows.queries.ts';
+import {
+  actorBatches,
+  actorRecipients,
+  listedIds,
+  readActors,
+  readTableYears,
+  withValues,
+} from './rows.queries.ts';
 import { listedTowns } from './values/queries.ts';
 import { selectedFigureWords } from './visibility/figures.messages.ts';
 import { Padlock } from './visibility/padlock.component.tsx';
@@ -122,8 +129,11 @@ export async function actorTable(visit: Visit): Promise<ActorTable> {
 }
 
 /** For an action on a selection, which may be a whole register: each row holds only its name and these values. */
-export function selectionTable(visit: Visit, keys: readonly string[] = []): Promise<ActorTable> {
-  return tableWith(visit, ['name', ...keys]);
+export async function selectionTable(visit: Visit, keys: readonly string[] = []): Promise<ActorTable> {
+  const table = await tableWith(visit, ['name', ...keys]);
+  const keysOf = (ids: readonly string[]): string[] =>
+    table.fields.map(({ key }) => key).filter((key) => ids.includes(listId(key, table.years)));
+  return { ...table, withValues: (actors, ids) => withValues(visit.ctx, actors, keysOf(ids)) };
 }
 
 async function tableWith(visit: Visit, only: readonly string[] | null): Promise<ActorTable> {

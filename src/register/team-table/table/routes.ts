@@ -9,14 +9,19 @@ import { archiveForm, confirmationForm, restorationForm, tableSelection, valueFo
 import { readGridRows, saveGridCells, undoInGrid } from './grid.page.ts';
 import { showHistory, undoForm } from './history.page.tsx';
 import { selectionLinksForm } from './links/selection.page.ts';
-import { actorTable } from './list.page.tsx';
+import { actorTable, selectionTable } from './list.page.tsx';
 import { memberList, showMembers } from './members.page.tsx';
 import { figureVisibilityForm } from './visibility/figures.page.ts';
 
 const edit = those(registerPermissions, 'actor.edit');
 
 export const tableRoutes: readonly Route[] = [
-  ...listRoutes('/territoire/acteurs', { readers: edit, writers: edit, load: actorTable }),
+  ...listRoutes('/territoire/acteurs', {
+    readers: edit,
+    writers: edit,
+    load: actorTable,
+    loadNames: selectionTable,
+  }),
   at('GET', '/territoire/acteurs/lignes.json', edit, readGridRows),
   at('POST', '/territoire/acteurs/cellules.json', edit, saveGridCells),
   at('POST', '/territoire/acteurs/annulation.json', edit, undoInGrid),

@@ -214,6 +214,19 @@ export async function* actorBatches(
   }
 }
 
+/** The same actors, which hold their names, with these values too. */
+export async function withValues(
+  ctx: TableReader,
+  actors: readonly StoredActor[],
+  keys: readonly string[],
+): Promise<readonly StoredActor[]> {
+  if (keys.every((key) => key === 'name')) return actors;
+  const ranks = actors.flatMap(({ rank }) => rank ?? []);
+  const batches = await Array.fromAsync(actorBatches(ctx, ranks, keys));
+  const read = new Map(batches.flat().map((one) => [one.id, one]));
+  return actors.map((one) => read.get(one.id) ?? one);
+}
+
 /** Actors with only these values. A reader without a clock can ask for none that depends on the day. */
 export async function readSomeValues(
   ctx: Reader,
