@@ -75,6 +75,7 @@ export {
 } from './actors/company-facts/facts.queries.ts';
 export type { Actor, ActorName, ActorRelation, FactSource, Mark } from './actors/core/actor.rules.ts';
 export { cachedForActors } from './actors/core/cache.queries.ts';
+export { registerChanges } from './actors/core/changes.queries.ts';
 export { closedAmong } from './actors/core/closure.queries.ts';
 export { closureWords, isClosedOn } from './actors/core/closure.rules.ts';
 export { type Counting, countingChoices } from './actors/core/counting.rules.ts';

@@ -34,7 +34,8 @@ async function hostedFinder(
   const find = await publicActorFinder(ctx);
   const actors = startups.flatMap((one) => find(one).candidates);
   if (actors.length === 0) return () => [];
-  const entries = await publicEntries(ctx, new Set(actors.map((one) => one.slug)));
+  const listed = await publicEntries(ctx, new Set(actors.map((one) => one.slug)));
+  const entries = new Map(listed.map((one) => [one.slug, one]));
   const cohorts = await cohortsByActor(ctx, actors);
   return (startup) => {
     const { actor, candidates } = find(startup);

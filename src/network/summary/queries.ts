@@ -5,6 +5,7 @@ import { cached } from '#journal/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { memoize } from '#kit/base/memoize.ts';
+import { createCache } from '#kit/cache/cache.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type Scope, scopedPath } from '#kit/context/scope.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -23,6 +24,7 @@ import {
   listedActors,
   publicDirectory,
   publicSupportLinks,
+  registerChanges,
   sharedFacts,
   sharedTotal,
   territoryAbroad,
@@ -104,17 +106,9 @@ function entryOf(row: DirectoryRow): Entry {
   };
 }
 
-/** Some organisations of the public directory, by slug. */
-export async function publicEntries(
-  ctx: TerritoryCtx,
-  slugs: ReadonlySet<string>,
-): Promise<Map<string, Entry>> {
-  const rows = await publicDirectory(ctx, slugs);
-  const entries = await withFacts(ctx, rows.map(entryOf));
-  return new Map(entries.map((entry) => [entry.slug, entry]));
-}
-
-async function withFacts(ctx: TerritoryCtx, entries: readonly Entry[]): Promise<Entry[]> {
+/** The organisations of the public directory, or those with these slugs. */
+export async function publicEntries(ctx: TerritoryCtx, slugs?: ReadonlySet<string>): Promise<Entry[]> {
+  const entries = (await publicDirectory(ctx, slugs)).map(entryOf);
   const companies = new Map((await companiesWithPublicFacts(ctx)).map((one) => [one.slug, one.facts]));
   const links = await publicSupportLinks(ctx);
   return entries.map((entry) => {
@@ -165,11 +159,12 @@ async function championsOf(ctx: TerritoryCtx, cohort: Cohort): Promise<Announced
   }));
 }
 
-async function outlineOf(ctx: TerritoryCtx, site: OwnSite, rows: readonly DirectoryRow[]): Promise<Outline> {
+async function outlineOf(ctx: TerritoryCtx, site: OwnSite, entries: readonly Entry[]): Promise<Outline> {
   const { id, slug } = ctx.territory;
   const communes = (await territoryPerimeter(ctx, id)).flatMap((one) => one.communes);
   const abroad = await territoryAbroad(ctx, id);
-  const main = mainDepartment(communes.length > 0 || abroad ? communes : rows.map((row) => row.communeCode));
+  const listed = entries.map((one) => one.details?.communeCode ?? null);
+  const main = mainDepartment(communes.length > 0 || abroad ? communes : listed);
   // A selection of champions comes before the winners of a call.
   const cohorts = (await listCohorts(ctx))
     .filter((one) => one.owner.id === id)
@@ -198,12 +193,14 @@ export function pageText(organisations: readonly Entry[]): string {
   return JSON.stringify({ organisations });
 }
 
+const entriesOf = memoize((_db: Ctx['db']) => createCache<Entry[]>(2));
+
 async function readSummary(ctx: TerritoryCtx, site: OwnSite): Promise<OwnSummary> {
-  const rows = await publicDirectory(ctx);
-  const whole = {
-    outline: await outlineOf(ctx, site, rows),
-    entries: await withFacts(ctx, rows.map(entryOf)),
-  };
+  const { series, step } = await registerChanges(ctx);
+  const entries = await entriesOf(ctx.db).get(ctx.territory.id, `${series} ${step}`, () =>
+    publicEntries(ctx),
+  );
+  const whole = { outline: await outlineOf(ctx, site, entries), entries };
   const directory = withListedChampions(site.example ? whole : withoutFictitious(whole));
   return { ...directory, today: civilDay(ctx.now()), codes: (await countedPerimeter(ctx)).codes };
 }

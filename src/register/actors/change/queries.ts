@@ -13,7 +13,7 @@ export async function correctedJobYears(ctx: Reader): Promise<Map<string, number
     select id, jsonb_agg(year::int) as years from (
       select coalesce(a.survivor_id, a.id) as id, year from (
         select actor_id, left(date, 4) as year, confidential,
-          not exists (select from register.standing_company_fact as s where s.id = f.id) as corrected
+          id in (select fact_id from register.company_fact_withdrawal) as corrected
         from register.company_fact as f where type = 'headcount'
         union all
         select actor_id, left(period, 4) collate "C", ${keptConfidential},
