@@ -1,9 +1,7 @@
 // `npm run bench`: figures as ratios taken in one run, so that they hold when the machine's speed drifts.
 
 import { availableParallelism, loadavg } from 'node:os';
-import { benchActorList } from './actor-list.ts';
 import { benchActorTable } from './actor-table.ts';
-import { benchApplicationList } from './application-list.ts';
 import { benchAssignment } from './assignment.ts';
 import { benchCalibration } from './calibration.ts';
 import { benchCampaign } from './campaign.ts';
@@ -36,9 +34,7 @@ import { benchNetwork } from './network.ts';
 import { benchPageViews } from './page-views.ts';
 import { benchPagesBaseline } from './pages-baseline.ts';
 import { benchPeer } from './peer.ts';
-import { benchPeopleList } from './people-list.ts';
 import { benchPhotos } from './photos.ts';
-import { benchPlan } from './plan.ts';
 import { benchRealLists } from './real-lists.ts';
 import { benchResults } from './results.ts';
 import { benchSearchQuality } from './search-quality.ts';
@@ -71,7 +67,6 @@ const benches = {
   move: benchMove,
   dossier: benchDossier,
   photos: benchPhotos,
-  plan: benchPlan,
   site: benchSite,
   'many-posts': benchManyPosts,
   'contact-sheet': benchContactSheet,
@@ -88,8 +83,6 @@ const benches = {
   dev: benchDev,
   house: benchHouse,
   matching: benchMatching,
-  'actor-list': benchActorList,
-  'people-list': benchPeopleList,
   'actor-table': benchActorTable,
   'table-browser': benchTableBrowser,
   'table-first-use': benchTableFirstUse,
@@ -103,7 +96,6 @@ const benches = {
   champions: benchChampions,
   network: benchNetwork,
   results: benchResults,
-  'application-list': benchApplicationList,
   instruction: benchInstructionList,
   ledger: benchLedger,
   'ledger-balances': benchLedgerBalances,
