@@ -1,4 +1,4 @@
-// The process that times routes at one size: first what the stories reach, then the example's other pages and files.
+// The process that times routes at one size: first the example's pages and files, then what the stories reach.
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
@@ -14,10 +14,10 @@ import { addressesOf, linksIn, type Page } from '../pages-readers.ts';
 import { openGrown } from './data.ts';
 import { type FiledStory, mostVariedFirst } from './story-order.ts';
 import { processorMs, TimedWorld } from './timed-world.ts';
-import { type Origin, type Pass, readTimings, saveTiming } from './timings.ts';
+import { type Origin, type Pass, readTimings, routesNotIn, saveTiming } from './timings.ts';
 
 /** A story is left after so much processor time without a new route, or so long by the clock. */
-const patienceMs = 6000;
+const patienceMs = 5000;
 const longestStoryMs = 300_000;
 
 const done = new Set<string>();
@@ -30,8 +30,8 @@ export async function timeRoutes(pass: Pass, files: StoryFiles): Promise<void> {
   if (!pass.repeated) for (const key of readTimings(pass.size).keys()) done.add(key);
   setFlagsFromString('--heap-growing-percent=0');
   ignoreAssertions();
-  await timeStories(pass, files);
   await timePages(pass);
+  await timeStories(pass, files);
   process.exit(0);
 }
 
@@ -126,7 +126,11 @@ async function timeStories(pass: Pass, files: StoryFiles): Promise<void> {
     stories.collect = (story) => all.push({ ...story, file });
     await load();
   }
-  for (const story of pass.repeated ? all : mostVariedFirst(all)) {
+  const played = new Set([...readTimings(pass.size).values()].map(({ origin }) => JSON.stringify(origin)));
+  const wasPlayed = ({ file, name }: FiledStory): boolean =>
+    played.has(JSON.stringify({ file, story: name }));
+  const untimed = (): string[] => routesNotIn(done).map(({ path }) => path);
+  for (const story of pass.repeated ? all : mostVariedFirst(all, wasPlayed, untimed)) {
     if (pass.minutes !== undefined && processorMs() > pass.minutes * 60_000) return;
     const origin = { file: story.file, story: story.name };
     const keys = pass.repeated

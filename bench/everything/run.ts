@@ -12,6 +12,7 @@ import {
   largeSize,
   type Pass,
   readTimings,
+  routesNotIn,
   type Timing,
   timingsFile,
   usualSize,
@@ -21,6 +22,8 @@ import {
 type Say = (line: string) => void;
 
 const shown = 30;
+/** A route cannot grow by more than it takes, so a quicker one is not timed at the usual size. */
+const notableMs = 200;
 
 export function benchEverything(say: Say): void {
   const { STORIES = '', ROUTES, OVER, MINUTES, CONTINUE, SIZES = `${largeSize},${usualSize}` } = process.env;
@@ -32,7 +35,8 @@ export function benchEverything(say: Say): void {
     );
   const known = chosen();
   for (const size of SIZES.split(',').filter(Boolean).map(Number)) {
-    if (isRepeat || size !== largeSize) timeAgain(size, isRepeat ? known : chosen());
+    if (isRepeat || size !== largeSize)
+      timeAgain(size, isRepeat ? known : chosen().filter((one) => worstMs(one) >= notableMs));
     else
       runPass(
         { size, ...(MINUTES && { minutes: Number(MINUTES) }) },
@@ -69,20 +73,21 @@ function runPass(pass: Pass, files: readonly string[]): void {
 function report(say: Say): void {
   const usual = readTimings(usualSize);
   const large = [...readTimings(largeSize).values()];
-  const reached = new Set(large.map(({ key }) => key.split(' ', 2).join(' ')));
-  const missed = routes.map(({ method, path }) => `${method} ${path}`).filter((key) => !reached.has(key));
+  const missed = routesNotIn(large.map(({ key }) => key));
   const cells = (one: Timing | undefined): string =>
-    [one?.afterWrite.ms, one?.again.ms].map((ms) => String(ms ?? '').padStart(7)).join('');
+    [one?.afterWrite.ms, one?.again?.ms].map((ms) => String(ms ?? '').padStart(7)).join('');
   const list = (title: string, rank: (one: Timing) => number): void => {
     say(`${title}: ms after a write and again, with ${usualSize} companies | with ${largeSize}`);
     for (const one of large.toSorted((a, b) => rank(b) - rank(a)).slice(0, shown))
       say(`${cells(usual.get(one.key))} |${cells(one)}  ${one.key}`);
   };
-  say(`everything: ${reached.size} routes timed of ${routes.length}; their statements are in ${timingsFile}`);
+  say(
+    `everything: ${routes.length - missed.length} routes timed of ${routes.length}; their statements are in ${timingsFile}`,
+  );
   say(`Timed with ${largeSize} companies: ${large.length}, of which ${usual.size} with ${usualSize} too`);
   say(`Over a second: ${large.filter((one) => worstMs(one) > 1000).length}`);
   list('The slowest', worstMs);
   list('Those that grow most', (one) => worstMs(one) - worstMs(usual.get(one.key) ?? one));
   say(`Not timed: ${missed.length}`);
-  for (const key of missed) say(`  ${key}`);
+  for (const { method, path } of missed) say(`  ${method} ${path}`);
 }

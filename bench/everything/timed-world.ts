@@ -1,4 +1,4 @@
-// A story's world, in which the first successful request of each wanted route is timed.
+// A story's world, in which the first successful request of each wanted route is timed, or the first link to it.
 import { setImmediate } from 'node:timers/promises';
 import { TrieRouter } from 'hono/router/trie-router';
 import { routes } from '#app/routes.ts';
@@ -9,6 +9,7 @@ import type { Route } from '#kit/http/route.ts';
 import { borrowed } from '../../test/harness/test-database.ts';
 import type { Visitor } from '../../test/harness/visitor.ts';
 import { type Story, type World, worldOn } from '../../test/harness/world.ts';
+import { linksIn } from '../pages-readers.ts';
 import { childrenSeconds } from '../processor-time.ts';
 import { adoptCompanies, editCompany, execute } from './data.ts';
 import type { Cost } from './timings.ts';
@@ -18,13 +19,18 @@ type Answer = { readonly cost: Cost; readonly response: Response };
 
 export interface Watcher {
   wants(key: string): boolean;
-  timed(key: string, afterWrite: Cost, again: Cost): void;
+  timed(key: string, afterWrite: Cost, again?: Cost): void;
   /** Once true, each request and each statement fails, which ends the story. */
   isOver(): boolean;
 }
 
 /** A longer request may have filled a cache or met a garbage collection, so it is timed once more. */
-const doubtfulMs = 100;
+const doubtfulMs = 400;
+/** A shorter request is sent only once. */
+const cheapMs = 150;
+
+/** The addresses of links that were refused, which other pages would offer again. */
+const refusedLinks = new Set<string>();
 
 const router = new TrieRouter<Route>();
 for (const route of routes) router.add(route.method, route.path, route);
@@ -35,9 +41,13 @@ export function processorMs(): number {
   return (user + system) / 1000;
 }
 
+function routeAt(method: string, address: string): Route | undefined {
+  const { path } = splitScope(address.replace(/^\/en(?=\/)/, ''));
+  return router.match(method, path)[0][0]?.[0];
+}
+
 async function keyOf(request: Request): Promise<string | null> {
-  const { path } = splitScope(new URL(request.url).pathname.replace(/^\/en(?=\/)/, ''));
-  const route = router.match(request.method, path)[0][0]?.[0];
+  const route = routeAt(request.method, new URL(request.url).pathname);
   if (!route) return null;
   const isPlainForm = request.headers.get('content-type')?.includes('urlencoded');
   const act = isPlainForm && new URLSearchParams(await request.clone().text()).get('act')?.match(/^[a-z_]+/);
@@ -92,40 +102,55 @@ export class TimedWorld {
     await setImmediate();
     if (this.#requests > 1) return app(request);
     this.#hasCompanies ||= await adoptCompanies(this.world.source);
-    if (key === null || !this.#watcher.wants(key)) return app(request);
+    const isWanted = key !== null && this.#watcher.wants(key);
+    const response = await (isWanted ? this.#timeRequest(key, request, app) : app(request));
+    if (!response.headers.get('content-type')?.startsWith('text/html')) return response;
+    const html = await response.arrayBuffer();
+    await this.#timeLinks(Buffer.from(html).toString(), request, app);
+    return new Response(html, response);
+  }
+
+  /** Stories leave most links of their pages aside. */
+  async #timeLinks(html: string, from: Request, app: App): Promise<void> {
+    const headers = { cookie: from.headers.get('cookie') ?? '' };
+    for (const link of new Set(linksIn(html)).difference(refusedLinks)) {
+      const route = routeAt('GET', link);
+      // An address with a token may sign its reader in, or serve only once.
+      if (!route || route.path.endsWith('/:token') || !this.#watcher.wants(`GET ${route.path}`)) continue;
+      const request = new Request(new URL(link, from.url), { headers });
+      if (isRefused(await this.#timeRequest(`GET ${route.path}`, request, app))) refusedLinks.add(link);
+    }
+  }
+
+  /** Gives the answer of the last sending, the only one that is not rolled back. */
+  async #timeRequest(key: string, request: Request, app: App): Promise<Response> {
+    const { source, ctx } = this.world;
     const body = request.method === 'POST' ? await request.arrayBuffer() : null;
     const send = (): Promise<Answer> =>
       this.#time(app, new Request(request.url, { method: request.method, headers: request.headers, body }));
-    return body ? this.#timeForm(key, send) : this.#timePage(key, send);
-  }
-
-  async #timePage(key: string, send: () => Promise<Answer>): Promise<Response> {
-    const afterWrite = await this.#afterWrite(send);
-    const { response } = afterWrite;
-    if (isRefused(response) || isEndless(response)) return response;
-    this.#watcher.timed(key, afterWrite.cost, (await send()).cost);
-    return response;
-  }
-
-  /** The form is rolled back after its first timing. Its second is the story's own request. */
-  async #timeForm(key: string, send: () => Promise<Answer>): Promise<Response> {
-    const { source } = this.world;
-    const afterWrite = await this.#afterWrite(async () => {
+    const isLast = ({ cost, response }: Answer): boolean =>
+      cost.ms < cheapMs || isRefused(response) || isEndless(response);
+    const afterWrite = async (isKept: (answer: Answer) => boolean): Promise<Answer> => {
+      await editCompany(ctx);
+      if (!body) return send();
       await execute(source, 'savepoint timed');
-      return send().finally(() => execute(source, 'rollback to savepoint timed; release savepoint timed'));
-    });
+      const answer = await send();
+      await execute(
+        source,
+        `${isKept(answer) ? '' : 'rollback to savepoint timed;'} release savepoint timed`,
+      );
+      return answer;
+    };
+    const first = await afterWrite(isLast);
+    if (isLast(first)) {
+      if (!isRefused(first.response)) this.#watcher.timed(key, first.cost);
+      return first.response;
+    }
+    const second = first.cost.ms < doubtfulMs ? first : await afterWrite(() => false);
+    const best = second.cost.ms < first.cost.ms && !isRefused(second.response) ? second : first;
     const again = await send();
-    if (!isRefused(afterWrite.response)) this.#watcher.timed(key, afterWrite.cost, again.cost);
+    this.#watcher.timed(key, best.cost, again.cost);
     return again.response;
-  }
-
-  async #afterWrite(send: () => Promise<Answer>): Promise<Answer> {
-    await editCompany(this.world.ctx);
-    const first = await send();
-    if (first.cost.ms < doubtfulMs || isRefused(first.response)) return first;
-    await editCompany(this.world.ctx);
-    const second = await send();
-    return second.cost.ms < first.cost.ms && !isRefused(second.response) ? second : first;
   }
 
   async #time(app: App, request: Request): Promise<Answer> {
@@ -138,7 +163,7 @@ export class TimedWorld {
     const ms = Math.round(processorMs() + 1000 * childrenSeconds() - began);
     const statements = [...this.#statements.values()]
       .toSorted(([a], [b]) => b - a)
-      .slice(0, ms < doubtfulMs ? 0 : 8)
+      .slice(0, ms < cheapMs ? 0 : 8)
       .map(
         ([spent, count, sql]) => [Math.round(spent), count, sql.replace(/\s+/g, ' ').slice(0, 600)] as const,
       );

@@ -1,6 +1,8 @@
 // The file where the benchmark adds each timing as it is taken, so that a later run can take some again.
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { routes } from '#app/routes.ts';
+import type { Route } from '#kit/http/route.ts';
 import { root } from '../../test/kinds.ts';
 import type { Page } from '../pages-readers.ts';
 
@@ -24,7 +26,8 @@ export interface Timing {
   readonly size: number;
   readonly origin: Origin;
   readonly afterWrite: Cost;
-  readonly again: Cost;
+  /** Absent if the request was too quick to be worth it. */
+  readonly again?: Cost | undefined;
 }
 
 /** What one process is asked to time: the routes of these timings again, or else all that it can find. */
@@ -47,5 +50,10 @@ export function readTimings(size: number): Map<string, Timing> {
 }
 
 export function worstMs({ afterWrite, again }: Timing): number {
-  return Math.max(afterWrite.ms, again.ms);
+  return Math.max(afterWrite.ms, again?.ms ?? 0);
+}
+
+export function routesNotIn(keys: Iterable<string>): Route[] {
+  const reached = new Set([...keys].map((key) => key.split(' ', 2).join(' ')));
+  return routes.filter(({ method, path }) => !reached.has(`${method} ${path}`));
 }
