@@ -145,7 +145,7 @@ function stated(row: ImportRow, section: string, reader: Reader): Stated {
   const name = notes.reduce((left, [note]) => left.replace(note, ''), written.name);
   const person = { ...written, name: fullName('', name.replace(/\s+/g, ' ').trim()) };
   const [cell] = row.all('standsFor');
-  const named = cell && !isSameName(cell.text, person.name) ? withoutFiller(cell.text) : '';
+  const named = cell && !isSameName({ name: cell.text }, person) ? withoutFiller(cell.text) : '';
   let text = roleText(row, [...notes.map(([, note = '']) => note), section], reader);
   if (cell && named !== '' && !speaksOfSubstitutes(text)) {
     // Under « Remplace », the name may be that of a member whose seat this person took.

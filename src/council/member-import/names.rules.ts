@@ -1,5 +1,5 @@
 // When two names may be one person's. Whoever is not found in a renewal's file loses their access, so this errs towards asking.
-import { recentResults } from '#kit/base/recent-results.ts';
+import { memoize } from '#kit/base/memoize.ts';
 import { plainWords } from '#kit/base/text.ts';
 import { fullName, isFullerKey, nameKey } from '#kit/imports/person-names.ts';
 import { errorsAllowed, letterDistance } from '#sirene/public.ts';
@@ -21,17 +21,18 @@ function wordsOf(text: string): string[] {
     .filter((word) => word !== '' && !particle.test(word));
 }
 
-/** Each name of a list is compared with every other. */
-const recentParts = recentResults<Parts>(4000);
-
-function partsOf(name: string): Parts {
-  return recentParts(name, () => {
-    const key = nameKey(name);
-    const letters = [...key.replaceAll(' ', '')].sort().join('');
-    const bare = fullName('', name.replace(/\(.*?\)/g, '').trim());
-    return { key, letters, words: wordsOf(bare), surname: wordsOf(bare.split(' ').at(-1) ?? '') };
-  });
+interface Named {
+  readonly name: string | null;
 }
+
+/** Kept with the row or the person, since each of a list is compared with every other. */
+const partsOf = memoize((named: Named): Parts => {
+  const name = named.name ?? '';
+  const key = nameKey(name);
+  const letters = [...key.replaceAll(' ', '')].sort().join('');
+  const bare = fullName('', name.replace(/\(.*?\)/g, '').trim());
+  return { key, letters, words: wordsOf(bare), surname: wordsOf(bare.split(' ').at(-1) ?? '') };
+});
 
 function isAlike(one: string, other: string): boolean {
   const allowed = Math.max(
@@ -41,16 +42,16 @@ function isAlike(one: string, other: string): boolean {
   return one === other || (!/\d/.test(one + other) && letterDistance(one, other, allowed) <= allowed);
 }
 
-export function isSameName(one: string, other: string): boolean {
+export function isSameName(one: Named, other: Named): boolean {
   return partsOf(one).key === partsOf(other).key;
 }
 
 /** The same name with more or fewer words, other spaces or a typing error. */
-export function isVariantName(one: string, other: string): boolean {
+export function isVariantName(one: Named, other: Named): boolean {
   const first = partsOf(one);
   const second = partsOf(other);
   if (first.key === second.key || isFullerKey(first.key, second.key)) return true;
-  if (!/\d/.test(one) && first.letters === second.letters) return true;
+  if (!/\d/.test(one.name ?? '') && first.letters === second.letters) return true;
   const [short = [], long = []] = [first.words, second.words].sort((a, b) => a.length - b.length);
   const isFound = (word: string): boolean =>
     long.some(
@@ -71,8 +72,8 @@ export interface Described {
 
 /** Also a shared surname, as with a nickname; or a shared first name where the commune or the address agrees, as after a marriage. */
 export function mayBeSamePerson(one: Described, other: Described): boolean {
-  if (isVariantName(one.name, other.name)) return true;
-  const [a, b] = [partsOf(one.name), partsOf(other.name)];
+  if (isVariantName(one, other)) return true;
+  const [a, b] = [partsOf(one), partsOf(other)];
   const holds = (words: readonly string[], some: readonly string[]): boolean =>
     some.some((word) => /^\D{2}/.test(word) && words.includes(word));
   if (holds(a.words, b.surname) || holds(b.words, a.surname)) return true;

@@ -1,10 +1,11 @@
 // Who the entries of a list are: one person on several rows, somebody who has an account, whose substitute, of what rank.
+import { memoize } from '#kit/base/memoize.ts';
 import { plainWords } from '#kit/base/text.ts';
 import { errorsAllowed, letterDistance } from '#sirene/public.ts';
 import type { AssemblyNow } from '../model/assembly.rules.ts';
 import type { Decide, KnownPerson } from './doubts.rules.ts';
 import type { Entry, Office, Reader } from './entries.rules.ts';
-import { isSameName, isVariantName, mayBeSamePerson } from './names.rules.ts';
+import { type Described, isSameName, isVariantName, mayBeSamePerson } from './names.rules.ts';
 
 export interface Identified extends Entry {
   readonly known: KnownPerson | null;
@@ -33,8 +34,8 @@ function differ(one: string, other: string): boolean {
 }
 
 function isRepeat(first: Entry, row: Entry, { decide }: Reader): boolean {
-  if (first.email !== '' && first.email === row.email) return isVariantName(first.name, row.name);
-  if (!isSameName(first.name, row.name)) return false;
+  if (first.email !== '' && first.email === row.email) return isVariantName(first, row);
+  if (!isSameName(first, row)) return false;
   if (first.mark !== '' && row.mark !== '') return first.mark === row.mark;
   if (differ(first.email, row.email) || differ(first.commune, row.commune)) return false;
   const isSubstitute = row.standsFor !== null;
@@ -88,16 +89,16 @@ interface Search {
   readonly decide: Decide;
 }
 
-function described({ name, email, commune }: KnownPerson): { name: string; email: string; commune: string } {
+const described = memoize(({ name, email, commune }: KnownPerson): Described => {
   return { name: name ?? '', email: email ?? '', commune: commune ?? '' };
-}
+});
 
 /** An address that passes from one mayor to the next must not bring its account along. */
 function byAddress(entry: Entry, { roster, decide }: Search): Identified {
   const owner = roster.people.find((one) => entry.email !== '' && one.email === entry.email) ?? null;
   const isOwner =
     owner?.name == null ||
-    isVariantName(owner.name, entry.name) ||
+    isVariantName(owner, entry) ||
     decide({ kind: 'address', row: entry, owner }) !== 'other';
   return { ...entry, email: isOwner ? entry.email : '', known: isOwner ? owner : null, readdress: false };
 }
@@ -110,8 +111,8 @@ function byName(
   search: Search,
 ): Identified {
   const { roster } = search;
-  const named = free.filter((one) => isSameName(one.name ?? '', entry.name));
-  const twins = open.filter((one) => one !== entry && isSameName(one.name, entry.name));
+  const named = free.filter((one) => isSameName(one, entry));
+  const twins = open.filter((one) => one !== entry && isSameName(one, entry));
   const isInCommune = ({ commune }: Pick<KnownPerson, 'commune'>): boolean =>
     entry.commune !== '' && plainWords(commune ?? '') === plainWords(entry.commune);
   const seated = named.filter((one) => search.holdsSeat(one, entry));
@@ -175,10 +176,11 @@ export function titularOf<Member extends Titular>(
     return second === undefined ? first : null;
   };
   if (typeof standsFor === 'number') return only((one) => one.line === standsFor);
+  const named = { name: standsFor };
   if (standsFor)
     return (
-      only((one) => isSameName(one.name, standsFor)) ??
-      only((one) => isVariantName(one.name, standsFor)) ??
+      only((one) => isSameName(one, named)) ??
+      only((one) => isVariantName(one, named)) ??
       only((one) => plainWords(one.commune) === plainWords(standsFor) || String(one.number) === standsFor)
     );
   return (
