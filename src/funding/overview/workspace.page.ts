@@ -1,6 +1,7 @@
 import { accessSubject } from '#intake/public.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
+import { noneIfMemoryShort } from '#kit/base/memory-room.ts';
 import { present } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { may } from '#kit/context/viewer.ts';
@@ -379,7 +380,7 @@ async function statementTasks({ ctx, viewer }: ActionContext): Promise<Task[]> {
   if (!may(viewer, fundingPermissions, 'books.audit')) return [];
   const tasks: Task[] = [];
   for (const standing of new Set((await selectStatements(ctx).execute()).map((one) => one.standing)))
-    if ((await reconciledLines(ctx, standing)).some(isUnexplained))
+    if ((await noneIfMemoryShort(reconciledLines(ctx, standing))).some(isUnexplained))
       tasks.push(task(inBooks(statementsPath, standing), taskWords.unexplained, inKindWords[standing]));
   return tasks;
 }

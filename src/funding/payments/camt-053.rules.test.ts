@@ -47,3 +47,11 @@ test('what is not a sound statement in euros is refused with its reasons', async
     assert.deepEqual(await read(text), codes);
   assert.deepEqual(await read(`\ufeff${hostile}`, 'utf16le'), ['HAS_DOCTYPE']);
 });
+
+test('two statements that are read at once keep their own movements', async () => {
+  const many = (cents: bigint) => camt053({ ...statement, lines: Array(500).fill({ cents }) });
+  assert.deepEqual(await Promise.all([read(many(1n)), read(many(2n))]), [
+    Array(500).fill('1 null'),
+    Array(500).fill('2 null'),
+  ]);
+});

@@ -1,6 +1,7 @@
 import type { XmlNode } from 'libxml2-wasm';
 import { type Cents, sumCents } from '#kit/base/money.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { mapWithPauses } from '#kit/base/sequence.ts';
 import { isPartialDate } from '#kit/dates/partial-date.ts';
 import type { Objection, Particulars } from '#kit/http/objection.ts';
 import { balanceFault, endToEndIdOf, joinLabel, type Movement, type Statement } from './statement.rules.ts';
@@ -25,13 +26,10 @@ export async function readCamt053(bytes: Uint8Array): Promise<Result<Statement[]
     if (doctype) return refuse({ field: 'files', code: 'HAS_DOCTYPE' });
     const read = new CamtReader();
     // The message may be wrapped, with a header beside it.
-    const statements = document
-      .find('//*[local-name()="BkToCstmrStmt"]')
-      .flatMap((one) =>
-        one instanceof XmlElement && camt053.test(one.namespaceUri)
-          ? read.message(one, one.namespaceUri)
-          : [],
-      );
+    const messages = await mapWithPauses(document.find('//*[local-name()="BkToCstmrStmt"]'), (one) =>
+      one instanceof XmlElement && camt053.test(one.namespaceUri) ? read.message(one, one.namespaceUri) : [],
+    );
+    const statements = messages.flat();
     if (statements.length === 0) return refuse({ field: 'files', code: 'NOT_CAMT' });
     return read.faults.size > 0 ? refuse(...read.faults.values()) : ok(statements);
   } catch (error) {
@@ -45,19 +43,20 @@ class CamtReader {
   readonly faults = new Map<string, Objection<CamtRefusal>>();
   #namespace = '';
 
-  message(node: XmlNode, namespace: string): Statement[] {
+  message(node: XmlNode, namespace: string): Promise<Statement[]> {
     this.#namespace = namespace;
-    return this.all(node, 'n:Stmt').map((one) => this.statement(one));
+    return mapWithPauses(this.all(node, 'n:Stmt'), (one) => this.statement(one));
   }
 
   all(node: XmlNode, path: string): XmlNode[] {
     return node.find(path, { n: this.#namespace });
   }
 
-  statement(node: XmlNode): Statement {
+  async statement(node: XmlNode): Promise<Statement> {
     const balance = (code: string) => `n:Bal[n:Tp/n:CdOrPrtry/n:Cd="${code}"]`;
     const signed = (code: string) =>
       this.#cents(node, `${balance(code)}/n:Amt`) * this.#sign(node, `${balance(code)}/n:CdtDbtInd`);
+    const entries = this.all(node, 'n:Ntry[normalize-space(n:Sts)="BOOK"]');
     const statement = {
       reference: this.#required(node, 'n:Id', /./),
       iban: this.#required(node, 'n:Acct/n:Id/n:IBAN', /^\w+$/).toUpperCase(),
@@ -65,9 +64,7 @@ class CamtReader {
       // Some banks open with the previous closing balance.
       opening: signed(this.#text(node, balance('PRCD')) ? 'PRCD' : 'OPBD'),
       closing: signed('CLBD'),
-      movements: this.all(node, 'n:Ntry[normalize-space(n:Sts)="BOOK"]').flatMap((one) =>
-        this.#movements(one),
-      ),
+      movements: (await mapWithPauses(entries, (one) => this.#movements(one))).flat(),
     };
     const fault = this.faults.size === 0 && balanceFault(statement);
     if (fault) this.#object(fault.code, fault);
@@ -75,7 +72,7 @@ class CamtReader {
   }
 
   /** A batch is split when its details add up to it; otherwise it stays one movement, which names no order. */
-  #movements(entry: XmlNode): Movement[] {
+  async #movements(entry: XmlNode): Promise<Movement[]> {
     const sign = this.#sign(entry, 'n:CdtDbtInd');
     const whole = {
       cents: sign * this.#cents(entry, 'n:Amt'),
@@ -85,7 +82,7 @@ class CamtReader {
     };
     const note = this.#wording(entry, 'n:AddtlNtryInf[1]');
     const details = this.all(entry, 'n:NtryDtls/n:TxDtls');
-    const parts = details.map((one) => {
+    const parts = await mapWithPauses(details, (one) => {
       const id = this.#text(one, 'n:Refs/n:EndToEndId');
       const endToEndId = endToEndIdOf(id);
       const own = centsOf(this.#text(one, '(n:Amt | n:AmtDtls/n:TxAmt/n:Amt)[@Ccy="EUR"]')) ?? 0n;

@@ -6,8 +6,9 @@ import { conflictOfInterest } from '#kit/context/conflict.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { type Particulars, worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { type Column, DataTable } from '#kit/ui/data-table.tsx';
+import type { Column } from '#kit/ui/data-table.tsx';
 import type { Crumb } from '#kit/ui/page.tsx';
+import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { fundingWords, instrumentNames } from '../core/messages.ts';
 import { signatureNames, signatureWords } from '../core/signature.messages.ts';
 import { actSaid } from '../ledger/acts.rules.ts';
@@ -254,7 +255,10 @@ export function BankLines({ visit, caption, lines }: Props) {
     );
   };
   return (
-    <DataTable
+    <PagedTable
+      visit={visit}
+      id="lignes"
+      size={100}
       caption={caption}
       note={w.linesNote}
       empty={w.noneOpen}

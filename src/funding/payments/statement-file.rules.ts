@@ -1,5 +1,6 @@
 import { buffer } from 'node:stream/consumers';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { withPauses } from '#kit/base/sequence.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { wholeText } from '#kit/tables/decode-text.ts';
 import { type Encoding, unicodeText } from '#kit/tables/encoding.ts';
@@ -52,7 +53,7 @@ export async function readStatementFiles(
   const members = await unzip(upload.bytes);
   if (!members.ok) return members;
   const files: StatementFile[] = [];
-  for (const member of members.value) {
+  for await (const member of withPauses(members.value)) {
     const read = await readOne(member, encoding);
     if (read.ok) files.push(read.value);
     // A PDF copy, a notice or a manifest may come with the statements.

@@ -10,8 +10,8 @@ import { download } from '#kit/http/answers.ts';
 import { worded } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { rehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords } from '../core/messages.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
@@ -60,7 +60,10 @@ export const showStatements: Screen = async (visit) => {
     body: (
       <>
         {rows.length > 0 && <BankLines visit={visit} caption={w.open} lines={lines.filter(isUnexplained)} />}
-        <DataTable
+        <PagedTable
+          visit={visit}
+          id="releves"
+          size={100}
           caption={w.recorded}
           empty={w.none}
           rows={rows}

@@ -1,4 +1,5 @@
 import { sql } from 'kysely';
+import { requireRoom } from '#kit/base/memory-room.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { idArray } from '#kit/db/parameters.ts';
@@ -36,10 +37,14 @@ export function selectBankLines(ctx: Pick<Ctx, 'db'>) {
     .orderBy('seq');
 }
 
+/** What reconciling keeps beside a line that was read. */
+const bytesPerLine = 600;
+
 /** The lines of these books, each movement counted under one of them. */
 async function countedLines(ctx: Pick<Ctx, 'db'>, standing: Standing) {
   const lines = await selectBankLines(ctx).where('standing', '=', standing).execute();
   if (lines.length === 0) return [];
+  requireRoom(lines.length, bytesPerLine);
   return markRepeats(await selectStatements(ctx).where('standing', '=', standing).execute(), lines);
 }
 

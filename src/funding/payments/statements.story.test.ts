@@ -97,3 +97,11 @@ onPeople(
     assert.match(voided.text, /Annulé le/);
   },
 );
+
+onPeople('a long statement’s lines are shown a hundred at a time', async (world) => {
+  const { operator } = await payableLoans(world, [1]);
+  const lines = Array.from({ length: 101 }, (_, rank) => ({ cents: -100n, label: `FRAIS ${rank + 1}` }));
+  const first = await upload(operator, cfonb120({ day: '2026-11-20', lines }), 'releve.txt');
+  assert.equal(toExplain(first).length, 100);
+  assert.deepEqual(toExplain(await operator.get(linkTo(first, 'Page suivante'))), ['FRAIS 101 -1 €']);
+});
