@@ -4,6 +4,7 @@ import { runSql } from '../../../test/harness/association-board.ts';
 import { addItem, convene, draftSitting } from '../../../test/harness/convocation-steps.ts';
 import { replyAddresses } from '../../../test/harness/reply-addresses.ts';
 import { convenedWithTwoItems, lawful, sevenMembers } from '../../../test/harness/seven-members.ts';
+import { storedRows } from '../../../test/harness/stored.ts';
 import { story } from '../../../test/harness/world.ts';
 import { itemKindWords } from '../law/item-kind.messages.ts';
 
@@ -102,6 +103,10 @@ story(
     assert.deepEqual(await replyAddresses(world, 'elu@example.org'), ['council-secretariat@exemple.invalid']);
     assert.match(messages.rows[0]?.body ?? '', /L5211-40-2.*1\. Soutien à une candidature\n2\. Vœu/s);
     assert.equal((await copy({ 'Ou date d’envoi': '2026-11-23' })).status, 200);
+    const many = Array.from({ length: 5001 }, (_, rank) => `elu${rank}@example.org`);
+    assert.equal((await copy({ Adresses: many.join('\n') })).status, 422);
+    assert.equal((await copy({ Adresses: many.slice(1).join('\n') })).status, 200);
+    assert.equal((await storedRows(world, 'people.outbox_message', { recipient: many.at(-1) })).length, 1);
     assert.match((await world.visitor().get(base)).text, /Envoyée le 23 novembre 2026/);
   },
 );
