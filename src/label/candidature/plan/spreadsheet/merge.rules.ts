@@ -1,5 +1,6 @@
 // The changes that a file makes to a plan. A line of the file updates the one that has its identifier or its name.
 import { isDeepStrictEqual } from 'node:util';
+import { memoize } from '#kit/base/memoize.ts';
 import { numberIn } from '#kit/base/parse-number.ts';
 import { plainWords, tidyValue } from '#kit/base/text.ts';
 import type { PlanAction, PlanAmount, PlanTarget } from '../../../model/plan.rules.ts';
@@ -171,6 +172,8 @@ function withDatesSettled(action: PlanAction, place: Place, ask: Asker): PlanAct
   };
 }
 
+const titleKeyOf = memoize(({ title }: PlanAction) => keyOf(title));
+
 /** An action may be named by its former title. */
 function linkOf(
   line: FileLine,
@@ -180,7 +183,8 @@ function linkOf(
 ): string | null {
   const text = line.cells['action']?.text;
   if (!text) return given(line, text === '' ? null : undefined, stored);
-  const named = [...actions, ...before.actions].filter(({ title }) => keyOf(title) === keyOf(text));
+  const key = keyOf(text);
+  const named = [...actions, ...before.actions].filter((action) => titleKeyOf(action) === key);
   const found = named.find(({ id }) => id === stored) ?? named[0];
   if (found) return found.id;
   const labels = new Map(actions.map(({ id, title }) => [id, title]));
