@@ -59,12 +59,16 @@ export interface NameMatches<One> {
 export function matchesOf<One extends NamedTerritory>(all: readonly One[], name: string): NameMatches<One> {
   const key = territoryKey(name);
   const words = ownWords(key);
-  const having = (test: (one: { key: string; words: string[] }) => boolean): One[] =>
-    all.filter((territory) => keysOf(territory).some(test));
+  const having = (among: readonly One[], test: (one: { key: string; words: string[] }) => boolean): One[] =>
+    among.filter((territory) => keysOf(territory).some(test));
+  const alike = having(
+    all,
+    (one) => one.key === key || isWithin(words, one.words) || isWithin(one.words, words),
+  );
   return {
-    same: having((one) => one.key === key),
-    alike: having((one) => one.key === key || isWithin(words, one.words) || isWithin(one.words, words)),
-    likely: having((one) => isWithin(words, one.words) && isWithin(one.words, words)),
+    same: having(alike, (one) => one.key === key),
+    alike,
+    likely: having(alike, (one) => isWithin(words, one.words) && isWithin(one.words, words)),
   };
 }
 
