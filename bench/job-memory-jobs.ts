@@ -17,11 +17,14 @@ import type { SeenPage, Visitor } from '../test/harness/visitor.ts';
 import { filled, type Wording } from '../test/harness/wording.ts';
 import { companiesFile } from './import-file.ts';
 import { backupJob } from './job-memory-backup.ts';
+import { nationalListJob } from './job-memory-council.ts';
 import { awardsFile, type BoundariesFile, boundariesFile, factsFile } from './job-memory-files.ts';
 import { imageJob, pageJobs, reportJob, selectionJob, visitorJobs } from './job-memory-pages.ts';
 import { listJobs, peopleFiles } from './job-memory-people.ts';
+import { planJobs } from './job-memory-plan.ts';
 import { openEnvelope, programmeFiles } from './job-memory-programme.ts';
 import type { MeasuredJob } from './job-memory-site.ts';
+import { statementJobs } from './job-memory-statements.ts';
 
 /** From docs/FORMATS.md. */
 const limits = {
@@ -52,6 +55,9 @@ export function chosenJobs(share: number, names?: readonly string[]): MeasuredJo
     boundariesJob(share),
     ...awardJobs(pages, share),
     ...listJobs([...peopleFiles, ...programmeFiles], share),
+    nationalListJob(share),
+    ...planJobs(share),
+    ...statementJobs(share),
   ];
   if (!names) return all;
   const isNamed = (job: MeasuredJob, name: string): boolean => `${job.name}-`.startsWith(`${name}-`);

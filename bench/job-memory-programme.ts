@@ -135,6 +135,16 @@ export const programmeFiles: readonly ListFile[] = [
     ],
   },
   {
+    name: 'territories',
+    rowsMax: 3000,
+    open: () => ({ path: '/reseau/territoires/import' }),
+    heads: ['Territoire', 'Année', 'Entreprises'],
+    answers: {},
+    undo: null,
+    // The network's figures again, each of another territory.
+    row: (_name, rank) => [nameOf(3000 + rank), '2024', String(100 + rank)],
+  },
+  {
     name: 'labels',
     rowsMax: 1000,
     open: () => ({ path: '/labels/imports' }),
