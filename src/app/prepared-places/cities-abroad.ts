@@ -7,7 +7,6 @@ import type { City } from '#register/actors/places/gazetteer.rules.ts';
 import { rounded } from '#register/actors/places/geometry.rules.ts';
 import { placeKey } from '#register/actors/places/place-key.rules.ts';
 import { cityKey, prefixLength } from '#register/actors/places/world-cities.rules.ts';
-import { append } from './grouped.ts';
 
 interface AbroadTables {
   readonly citiesAbroad: Map<string, string>;
@@ -20,7 +19,9 @@ export function abroadTables(): AbroadTables {
   const lines = new Map<string, string[]>();
   for (const { name, country, admin1, lng, lat } of cities) {
     const key = cityKey(name);
-    append(lines, key.slice(0, prefixLength), [`\n${key}`, name, country, admin1, lng, lat].join('\t'));
+    lines
+      .getOrInsert(key.slice(0, prefixLength), [])
+      .push([`\n${key}`, name, country, admin1, lng, lat].join('\t'));
   }
   const byCountry = [...Map.groupBy(cities, (one) => one.country)];
   return {
@@ -59,7 +60,7 @@ function statesByKey(): Map<string, string[]> {
   const byKey = new Map<string, string[]>();
   for (const { code, name } of rows.filter((row) => isAbroad(row.code.slice(0, 2)))) {
     const letters = stateAbbreviations[code] ?? /^(?:US|CH)\.(..)$/.exec(code)?.[1];
-    for (const one of letters ? [name, letters] : [name]) append(byKey, placeKey(one), code);
+    for (const one of letters ? [name, letters] : [name]) byKey.getOrInsert(placeKey(one), []).push(code);
   }
   return byKey;
 }

@@ -4,7 +4,6 @@ import { type Commune, largeTown } from '#register/actors/places/communes.rules.
 import type { EpciRow } from '#register/actors/places/epci.rules.ts';
 import { placeKey } from '#register/actors/places/place-key.rules.ts';
 import { communeKey, type NamedPlace } from '#sirene/matching/place.rules.ts';
-import { append } from './grouped.ts';
 
 export interface CommuneRow {
   readonly code: string;
@@ -120,11 +119,11 @@ function shortNames(communes: ReadonlyMap<string, Commune>): Codes {
     if (population < largeTown) continue;
     const [start] =
       /^(?:sainte? \w+|(?!saint|grand|petit|chateau|trois)\w{3,})(?= )/.exec(placeKey(name)) ?? [];
-    if (start) append(byStart, start, code);
+    if (start) byStart.getOrInsert(start, []).push(code);
   }
   return byStart;
 }
 
 function addOnce(codes: Codes, key: string, code: string): void {
-  if (!codes.get(key)?.includes(code)) append(codes, key, code);
+  if (!codes.get(key)?.includes(code)) codes.getOrInsert(key, []).push(code);
 }

@@ -9,7 +9,6 @@ import { departmentOf } from '#register/actors/places/outlines.rules.ts';
 import { foldName } from '#sirene/core/fold-name.rules.ts';
 import { communeKey } from '#sirene/matching/place.rules.ts';
 import { type CommuneRow, communeEpcis, isCurrent } from './communes.ts';
-import { append } from './grouped.ts';
 
 interface TownTables {
   readonly points: Map<string, CommunePoint>;
@@ -56,7 +55,7 @@ function pointsOf(all: readonly CommuneRow[], towns: readonly Town[]): Map<strin
   for (const town of towns) {
     points.set(town.code, { centre: town.centre, approximate: false });
     const row = rows.get(town.code);
-    for (const key of row ? groupsOf(row, epcis.get(row.code)) : []) append(byGroup, key, town);
+    for (const key of row ? groupsOf(row, epcis.get(row.code)) : []) byGroup.getOrInsert(key, []).push(town);
   }
   for (const row of rows.values()) {
     if (points.has(row.code) || scattered.has(row.departement ?? '')) continue;
