@@ -3,8 +3,8 @@ import { listCohorts, readShowcase } from '#champions/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { isFictitiousName, withoutFictitiousMark } from '#kit/formats/fictitious.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { FictitiousKey, listedName } from '#kit/ui/fictitious-name.tsx';
 import { ClosedTag, Logo, readRanking } from '#register/parts.tsx';
 import {
   type Actor,
@@ -34,7 +34,6 @@ import {
   territoryWords,
   youngestCompanies,
 } from '#register/public.ts';
-import type { Section } from '../core/page.rules.ts';
 import { highlightWords } from './highlights.messages.ts';
 import { companiesShown, leadingCompanies, roundsShown } from './highlights.rules.ts';
 
@@ -68,7 +67,6 @@ const countedMax = 10;
  */
 export async function champions(
   visit: Visit,
-  { text }: Section,
   isOneRow: boolean,
   finding: Finding | undefined,
 ): Promise<Highlight | null> {
@@ -87,16 +85,9 @@ export async function champions(
     const shown = members
       .toSorted((a, b) => (isOneRow ? 0 : Number(!a.logo) - Number(!b.logo)) || raised(b) - raised(a))
       .slice(0, count);
-    // The section's own text may say once what each name would repeat.
-    const isSaid =
-      /ficti/.test(text?.[visit.lang] ?? '') && shown.every((one) => isFictitiousName(one.actor.name));
-    const unmarked = shown.map((one) => ({
-      ...one,
-      actor: { ...one.actor, name: withoutFictitiousMark(one.actor.name) },
-    }));
     return {
       title: w.champions,
-      body: await companyCards({ visit, companies: isSaid ? unmarked : shown, first: 'round' }),
+      body: await companyCards({ visit, companies: shown, first: 'round' }),
       more: { path: '/champions', label: w.allChampions },
       ...stated,
     };
@@ -142,7 +133,7 @@ async function companyCards({ visit, companies, first }: CardsProps): Promise<VN
   const day = civilDay(visit.ctx.now());
   const local = companies.filter((one) => !one.url).map((one) => one.actor.slug);
   const purchases = await publicPurchases(visit.ctx, local, day);
-  return (
+  const list = (
     <ul class="home-companies" data-count={companies.length}>
       {companies.map(({ actor, logo, facts, url, localJobs }) => {
         const summary = summaryIn(actor, lang);
@@ -157,7 +148,7 @@ async function companyCards({ visit, companies, first }: CardsProps): Promise<VN
               <Logo name={actor.name} logo={logo} size="medium" />
               <div>
                 <h3 class="card-title">
-                  <a href={visit.href(url ?? `/acteurs/${actor.slug}`)}>{actor.name}</a>
+                  <a href={visit.href(url ?? `/acteurs/${actor.slug}`)}>{listedName(actor.name)}</a>
                 </h3>
                 {placeText(actor, lang) && <p class="card-meta">{placeText(actor, lang)}</p>}
                 {purchase && <p class="card-meta">{purchaseText(purchase, lang)}</p>}
@@ -193,6 +184,12 @@ async function companyCards({ visit, companies, first }: CardsProps): Promise<VN
         );
       })}
     </ul>
+  );
+  return (
+    <>
+      {list}
+      <FictitiousKey names={companies.map(({ actor }) => actor.name)} lang={lang} />
+    </>
   );
 }
 

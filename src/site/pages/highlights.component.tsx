@@ -125,7 +125,7 @@ const highlights: Readonly<Record<HighlightKind, Draw>> = {
   totals,
   findings,
   chain,
-  champions: (visit, section, { isOpening, leading }) => champions(visit, section, isOpening, leading),
+  champions: (visit, _section, { isOpening, leading }) => champions(visit, isOpening, leading),
   map,
   landscape: picture('landscape', '/acteurs/paysage'),
   links: picture('links', '/acteurs/graphe'),

@@ -29,8 +29,8 @@ story(
     assert.deepEqual(kindsOn(home), ['champions', 'totals', 'calls', 'map', 'events', 'posts', 'join']);
     assert.equal(home.root.querySelector('[data-kind=events] li a')?.getAttribute('lang'), 'fr');
     assert.ok(home.root.querySelector('[data-kind=champions] img.logo'));
-    assert.match(home.root.querySelector('[data-kind=champions]')?.text ?? '', /ficti/);
-    assert.doesNotMatch(home.root.querySelector('[data-kind=champions] ul')?.text ?? 'fictive', /ficti/);
+    assert.equal(home.root.querySelectorAll('.fictitious-key').length, 1);
+    assert.ok(home.root.querySelector('[data-kind=champions] h3 i .visually-hidden'));
     for (const path of [
       '/programme',
       '/territoire',
