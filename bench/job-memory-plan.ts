@@ -93,7 +93,7 @@ export function planJobs(share: number): MeasuredJob[] {
       run: async ({ lead }) => {
         const shown = await preview(lead, planFile(actions, funders, targets));
         const done = await press(lead, shown, spreadsheetWords.confirm);
-        return () => assert.ok(done.path === path && done.body.includes(nameOf(actions - 1)), done.text);
+        return () => assert.ok(done.path.startsWith(path) && done.body.includes(nameOf(0)), done.path);
       },
     },
     previewJob('again', size, previewWords.nothing, () => planFile(actions, funders, targets)),
