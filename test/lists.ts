@@ -90,6 +90,8 @@ export const slowFiles: readonly string[] = [
   'test/upgrade/c2007be21-',
   'test/upgrade/88e26ce64-',
   'test/upgrade/texts.test.ts',
+  // Its checks of every form take about a sixth of the stories' time. Strangers still send each form.
+  'test/write-leaks/forms.test.ts',
   'test/journey/',
   'test/browser/claim.test.ts',
   'test/browser/competition-journey.test.ts',

@@ -45,6 +45,7 @@ const wanted = options.debug ? 1 : Number(process.env['TOTEM_TEST_PROCESSES']) |
 const processes = Math.max(1, Math.min(wanted, Math.floor(totalmem() / bytesPerProcess)));
 const has = (isWanted: (kind: Kind) => unknown): boolean => selected.some(({ kind }) => isWanted(kind));
 const isProbed = has((kind) => kind === writeLeaks);
+const checksForms = selected.some(({ file }) => file === 'test/write-leaks/forms.test.ts');
 const seed = options.all && !process.env['TOTEM_TEST_SEED'] ? commitSeed(root) : null;
 if (seed !== null) {
   process.env['TOTEM_TEST_COMMIT_SEED'] = String(seed);
@@ -136,6 +137,7 @@ async function prepareAndRun(kind: Kind, files: readonly string[]): Promise<Resu
       ...(isLong && keepFreedMemory),
       ...(kind === nodeAlone && nodeAloneVariables(scratch)),
       ...(isProbed && [stories, writeLeaks].includes(kind) && { TOTEM_TEST_PROBES: join(scratch, 'probes') }),
+      ...(checksForms && { TOTEM_TEST_FORM_CHECKS: '1' }),
       ...(await variablesFor(kind, server, scratch)),
     },
   });

@@ -24,7 +24,8 @@ export interface Probe {
   readonly story: string;
   readonly ownerRoles: readonly Role[];
   readonly attempts: readonly Attempt[];
-  readonly checks: FormChecks;
+  /** Absent unless the run includes `forms.test.ts`. */
+  readonly checks: FormChecks | undefined;
 }
 
 export interface Attempt {
@@ -107,13 +108,15 @@ export async function probe(
           ...summary(sent, control, stranger),
         });
       }
-    const checks = await checkForm(
-      connection,
-      () => createApp(fresh()),
-      route,
-      form,
-      (markup) => omitHiddenFields(send, form, markup, control),
-    );
+    const checks = process.env['TOTEM_TEST_FORM_CHECKS']
+      ? await checkForm(
+          connection,
+          () => createApp(fresh()),
+          route,
+          form,
+          (markup) => omitHiddenFields(send, form, markup, control),
+        )
+      : undefined;
     const ownerRoles = owner.mandates.map((one) => one.role);
     recordProbe({ route: route.path, key, story, ownerRoles, attempts, checks });
   } finally {
