@@ -154,5 +154,7 @@ async function gather(
 }
 
 function hashedPart({ line, outcome, actor, changes, remarks, links, site, source }: PlannedRow): unknown[] {
-  return [line, outcome, actor, changes, withoutMatch(remarks), links, site, source];
+  // A remark's text already says these two.
+  const said = withoutMatch(remarks).map(({ column: _column, shown: _shown, ...rest }) => rest);
+  return [line, outcome, actor, changes, said, links, site, source];
 }
