@@ -76,7 +76,7 @@ export const coveredBy: Readonly<Record<string, string>> = {
   'test/crash/kill9.test.ts': 'test/crash/kill9-voting.test.ts',
 };
 
-/** Left to `npm run test:all`, with the kind `node-alone`, so that `.ci/run` ends within 90 minutes on a slow host. */
+/** Left to `npm run test:all`, so that `.ci/run` ends within 90 minutes on a slow host. */
 export const slowFiles: readonly string[] = [
   ...Object.keys(coveredBy),
   // The oldest and the newest release stay, and the oldest goes through every migration.

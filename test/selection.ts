@@ -22,7 +22,7 @@ const quickKinds = ['checks', 'first-journey', 'rules', 'house'];
 export function select(part: Part, names: readonly string[], cwd: string): Selected[] {
   const all = kinds.flatMap((kind) => filesOf(kind).map((file) => ({ kind, file })));
   const listed = all.filter(isInSuite);
-  const suite = listed.filter((one) => part !== 'rest' || !(isQuick(one) || isSlow(one)));
+  const suite = listed.filter((one) => part !== 'rest' || !(isQuick(one) || isListed(slowFiles, one.file)));
   if (names.length === 0) return part === 'quick' ? suite.filter(isQuick) : suite;
   const byPath = (part === 'quick' ? all.filter(({ kind }) => kind !== stories) : suite).filter(
     ({ kind }) => kind !== nodeAlone,
@@ -59,8 +59,4 @@ function isInSuite({ kind, file }: Selected): boolean {
 function isQuick({ kind, file }: Selected): boolean {
   if (kind === embedded) return quickStories.includes(file);
   return quickKinds.includes(kind.name) && !isListed(longRules, file);
-}
-
-export function isSlow({ kind, file }: Selected): boolean {
-  return kind === nodeAlone || isListed(slowFiles, file);
 }

@@ -66,7 +66,7 @@ export async function citizenFindsActors(street: Street): Promise<void> {
   await citizen.follows('Annuaire', menuOf(citizen));
   await citizen.writes('Nom, activité, commune ou SIREN', 'energie');
   await citizen.presses('Chercher');
-  await citizen.heading('20 organisations');
+  await citizen.heading(/^20 organisations, plus 2\sfiches fictives/);
   await citizen.unfolds('Type');
   await citizen.ticks(/^Start-up/);
   await citizen.presses('Filtrer');

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { seedsToPlay } from '../harness/seeds.ts';
 import { filesOf, root, stories } from '../kinds.ts';
-import { coveredBy, embeddedStories, longRules, quickStories, slowFiles } from '../lists.ts';
-import { isSlow, select } from '../selection.ts';
+import { coveredBy, embeddedStories, isListed, longRules, quickStories, slowFiles } from '../lists.ts';
+import { select } from '../selection.ts';
 
 const runsOf = (part, names = [], cwd = root) =>
   select(part, names, cwd).map(({ kind, file }) => `${kind.name}: ${file}`);
@@ -37,9 +37,7 @@ test('a kind without any file is an error', () => {
 });
 
 test('npm test, the rest and the slow files are together the whole suite, with nothing run twice', () => {
-  const slow = select('all', [], root)
-    .filter(isSlow)
-    .map(({ kind, file }) => `${kind.name}: ${file}`);
+  const slow = runsOf('all').filter((run) => isListed(slowFiles, run.split(': ')[1]));
   assert.deepEqual([...runsOf('quick'), ...runsOf('rest'), ...slow].sort(), runsOf('all').sort());
 });
 
