@@ -25,6 +25,7 @@ import { planJobs } from './job-memory-plan.ts';
 import { openEnvelope, programmeFiles } from './job-memory-programme.ts';
 import type { MeasuredJob } from './job-memory-site.ts';
 import { statementJobs } from './job-memory-statements.ts';
+import { wordJob } from './job-memory-word.ts';
 
 /** From docs/FORMATS.md. */
 const limits = {
@@ -57,6 +58,7 @@ export function chosenJobs(share: number, names?: readonly string[]): MeasuredJo
     ...listJobs([...peopleFiles, ...programmeFiles], share),
     nationalListJob(share),
     ...planJobs(share),
+    wordJob(share),
     ...statementJobs(share),
   ];
   if (!names) return all;

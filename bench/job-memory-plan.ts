@@ -55,7 +55,12 @@ function planFile(actions: number, funders: number, targets: number): Buffer<Arr
   });
 }
 
-function press(lead: Visitor, page: SeenPage, button: Wording, answers: Answers = {}): Promise<SeenPage> {
+export function press(
+  lead: Visitor,
+  page: SeenPage,
+  button: Wording,
+  answers: Answers = {},
+): Promise<SeenPage> {
   const form = page.form(button);
   return lead.navigate(form.action || page.path, form.bodyWith(answers));
 }
