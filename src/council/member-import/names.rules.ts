@@ -73,7 +73,8 @@ export interface Described {
 /** Also a shared surname, as with a nickname; or a shared first name where the commune or the address agrees, as after a marriage. */
 export function mayBeSamePerson(one: Described, other: Described): boolean {
   if (isVariantName(one, other)) return true;
-  const [a, b] = [partsOf(one), partsOf(other)];
+  const a = partsOf(one);
+  const b = partsOf(other);
   const holds = (words: readonly string[], some: readonly string[]): boolean =>
     some.some((word) => /^\D{2}/.test(word) && words.includes(word));
   if (holds(a.words, b.surname) || holds(b.words, a.surname)) return true;
